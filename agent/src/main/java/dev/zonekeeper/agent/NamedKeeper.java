@@ -51,8 +51,13 @@ final class NamedKeeper {
     /** named runs again after it had ended, with the same configuration. */
     void restarted();
 
-    /** named ended while a full transfer was not safe on the disk, or a journal is gone. */
+    /** named ended while a full transfer was not safe on the disk, or its files lack something. */
     void dataLost();
+
+    /** Whether zone files are known to be older than they were. */
+    default boolean hasOldFiles() {
+      return false;
+    }
   }
 
   private final NameServer server;
@@ -330,7 +335,8 @@ final class NamedKeeper {
     LOG.error("{}", reason.sentence());
     setHealthy(false);
     if (!home.markers().losable().isEmpty()
-        || plan.names().stream().anyMatch(files::hasLostJournal)) {
+        || plan.names().stream().anyMatch(files::hasLostJournal)
+        || listener.hasOldFiles()) {
       listener.dataLost();
     }
     try {

@@ -67,6 +67,7 @@ final class OtherMembers {
       return;
     }
     secondaries.remove(from.member());
+    election.post(new Event.InventoryTaken(id, facts.number(Stocktaking.INVENTORY)));
     if (facts.is("leaving")) {
       primaries.remove(from.member());
       leaving.add(from.member());

@@ -26,6 +26,7 @@ final class OwnCondition {
   private final Consumer<Event> election;
   private volatile boolean diskFails;
   private volatile boolean isWhole;
+  private volatile boolean isCurrent;
   private volatile boolean hasRoom = true;
   private Optional<Long> progress = Optional.empty();
   private Event.LocalState reported = new Event.LocalState(false, false, false, Optional.empty());
@@ -47,6 +48,12 @@ final class OwnCondition {
     report();
   }
 
+  /** Nothing says that this incarnation has had newer data. */
+  void isCurrent() {
+    isCurrent = true;
+    report();
+  }
+
   /** The sum of the zones' serials as of now; empty when not all are known. */
   synchronized void progress(Optional<Long> sum) {
     progress = sum;
@@ -60,7 +67,7 @@ final class OwnCondition {
       Event.LocalState now =
           new Event.LocalState(
               healthy,
-              healthy && isWhole && parts.home().markers().isEmpty(),
+              healthy && isWhole && isCurrent && parts.home().markers().isEmpty(),
               parts.home().isFresh(),
               progress);
       if (!now.equals(reported)) {

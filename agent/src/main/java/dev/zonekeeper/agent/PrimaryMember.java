@@ -49,7 +49,6 @@ final class PrimaryMember
     implements Consumer<Action>, TermEvents, NamedKeeper.Listener, Wishes.Leader {
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryMember.class);
 
-  /** What a member says of itself whose named could not load all that it had. */
   private static final Duration UPKEEP_EVERY = Duration.ofMillis(100);
 
   private static final Duration DEMOTE_AGAIN = Duration.ofMillis(500);
@@ -68,6 +67,7 @@ final class PrimaryMember
   private final OwnCondition condition;
   private final OtherMembers others;
   private final DataCheck dataCheck;
+  private final Stocktaking stocktaking;
   private final ExecutorService roleChanges =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("role").factory());
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -87,7 +87,8 @@ final class PrimaryMember
       CommitDesk desk,
       Follow follow,
       NamedKeeper named,
-      LoopbackUdp updates) {
+      LoopbackUdp updates)
+      throws IOException {
     this.parts = parts;
     this.election = election;
     this.lease = lease;
@@ -100,6 +101,7 @@ final class PrimaryMember
     this.condition = new OwnCondition(parts, named, election::post);
     this.others = new OtherMembers(parts, election, this::facts);
     this.dataCheck = new DataCheck(parts, election, follow, named, zones, others);
+    this.stocktaking = new Stocktaking(parts, election, named, condition, this::startAnew);
   }
 
   /**
@@ -316,13 +318,13 @@ final class PrimaryMember
       areMissedNoMore(old);
       condition.isWhole();
     } else if (!knowsItsZones) {
-      startAnew(() -> parts.home().newIncarnation("its catalog of zones is gone"));
+      startAnew("its catalog of zones is gone");
       condition.isWhole();
     } else if (parts.home().hasLostChangeLog()) {
-      startAnew(() -> parts.home().newIncarnation("what it has confirmed last is gone"));
+      startAnew("what it has confirmed last is gone");
       condition.isWhole();
     } else if (!old.isEmpty()) {
-      if (startAnew(() -> parts.home().newIncarnation("journals are gone, or cut short: " + old))) {
+      if (startAnew("journals are gone, or cut short: " + old)) {
         areMissedNoMore(old);
       }
       condition.isWhole();
@@ -335,7 +337,7 @@ final class PrimaryMember
   private void checkData(Set<Name> gone) {
     try {
       Optional<String> missing = dataCheck.missing(gone);
-      if (missing.isEmpty() || startAnew(() -> parts.home().newIncarnation(missing.get()))) {
+      if (missing.isEmpty() || startAnew(missing.get())) {
         follow.changesAreMissedNoMore();
       }
     } catch (InterruptedException e) {
@@ -385,6 +387,10 @@ final class PrimaryMember
     return wishes;
   }
 
+  Stocktaking stocktaking() {
+    return stocktaking;
+  }
+
   OtherMembers others() {
     return others;
   }
@@ -413,9 +419,14 @@ final class PrimaryMember
             parts
                 .home()
                 .newIncarnationWithoutNamed(
-                    "named ended within a full transfer, or with a journal lost"))) {
+                    "named ended within a full transfer, or its files lack something"))) {
       areMissedNoMore(named.zones());
     }
+  }
+
+  @Override
+  public boolean hasOldFiles() {
+    return stocktaking.hasOldFiles();
   }
 
   /** The new incarnation claims nothing of what was in these zones' journals. */
@@ -431,14 +442,17 @@ final class PrimaryMember
 
   /** named has older data than it had; true when nobody counts on this member any more. */
   boolean startsAnew() {
-    return startAnew(() ->
-        parts.home().newIncarnation("named lacks zone data that it had, or that was confirmed"));
+    return startAnew("named lacks zone data that it had, or that was confirmed");
   }
 
   /** Makes a new incarnation. */
   @FunctionalInterface
   private interface NewIncarnation {
     MemberId begin() throws IOException;
+  }
+
+  private boolean startAnew(String reason) {
+    return startAnew(() -> parts.home().newIncarnation(reason));
   }
 
   private boolean startAnew(NewIncarnation anew) {
@@ -540,7 +554,12 @@ final class PrimaryMember
     boolean hears = standing.ownEpoch().isPresent() || !election.suspectsLeader();
     Facts facts =
         Facts.of(
-            standing.claim(), standing.keptEdition(), standing.role().inWords(), leadsWell, hears);
+                standing.claim(),
+                standing.keptEdition(),
+                standing.role().inWords(),
+                leadsWell,
+                hears)
+            .with(Stocktaking.INVENTORY, Long.toString(stocktaking.number()));
     if (dataCheck.findsDamage()) {
       facts = facts.with(DataCheck.DAMAGED, "yes");
     }

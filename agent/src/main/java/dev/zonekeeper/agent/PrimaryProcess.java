@@ -137,6 +137,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
               public void dataLost() {
                 hands.get().ifPresent(PrimaryMember::dataLost);
               }
+
+              @Override
+              public boolean hasOldFiles() {
+                return hands.get().filter(PrimaryMember::hasOldFiles).isPresent();
+              }
             });
     this.desk =
         new CommitDesk(
@@ -245,6 +250,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("wakefulness", wakefulness::watch);
     threads.start("upkeep", member::upkeep);
     threads.start("disk-watch", member::watchDisk);
+    threads.start("stocktaking", member.stocktaking()::run);
     threads.start("wishes", member.wishes()::run);
     threads.start("cluster-watch", () -> parts.cluster().run(member::configure));
     threads.start("cluster-keys-watch", () -> parts.followClusterKeys(member::refresh));
@@ -455,6 +461,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     follow.follower().pulledAll(PULL_LIMIT); // so that named's own files are all there is
     named.stop(NAMED_STOP_LIMIT);
     parts.files().hasEnded(named.zones());
+    member.stocktaking().take();
     peerServer.close();
     notifyServer.close();
     http.close();

@@ -53,6 +53,7 @@ public final class Election {
       case Event.Covered e -> Followers.covered(t, e.member());
       case Event.EpochWanted e -> t.s.wantedEpoch = Math.max(t.s.wantedEpoch, e.atLeast());
       case Event.LocalState e -> t.s.local = e;
+      case Event.InventoryTaken e -> Inventories.heard(t, e);
       case Event.Remembered e -> FollowerTurn.remembered(t, e.memory());
       case Event.Demoted e -> {
         if (t.s.role instanceof Role.Demoting) {

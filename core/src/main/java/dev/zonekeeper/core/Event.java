@@ -102,6 +102,9 @@ public sealed interface Event {
    */
   record HigherEpoch(long epoch) implements Event {}
 
+  /** The inventory of that number is on the disk of a member, be it this one. */
+  record InventoryTaken(MemberId member, long number) implements Event {}
+
   /** This is on the disk now. */
   record Remembered(Memory memory) implements Event {}
 

@@ -3,6 +3,7 @@ package dev.zonekeeper.core;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  *     same for a whole epoch. Empty in a lease of an earlier version, or after a forced failover
  * @param handoverTo with a holder: the operator asks that member to hand over to this one.
  *     Released: the member that the last leader chose
+ * @param inventories the number of the last inventory that each member is known to have had on its
+ *     disk. Who finds a lower one there runs on an old copy
  */
 public record Lease(
     Optional<String> holder,
@@ -32,9 +35,11 @@ public record Lease(
     Duration duration,
     Set<MemberId> inSync,
     Set<String> primaries,
-    Optional<String> handoverTo) {
+    Optional<String> handoverTo,
+    Map<MemberId, Long> inventories) {
 
   public Lease {
+    inventories = Map.copyOf(inventories);
     inSync = Set.copyOf(inSync);
     primaries = Set.copyOf(primaries);
     if (epoch < 1) {
@@ -42,7 +47,20 @@ public record Lease(
     }
   }
 
-  /** Without a word of the primary set. */
+  /** Without a word of inventories. */
+  public Lease(
+      Optional<String> holder,
+      long epoch,
+      long revision,
+      Instant renewedAt,
+      Duration duration,
+      Set<MemberId> inSync,
+      Set<String> primaries,
+      Optional<String> handoverTo) {
+    this(holder, epoch, revision, renewedAt, duration, inSync, primaries, handoverTo, Map.of());
+  }
+
+  /** Nor of the primary set. */
   public Lease(
       Optional<String> holder,
       long epoch,
@@ -104,34 +122,67 @@ public record Lease(
 
   /** The same lease one revision on, written at that time. */
   public Lease next(Instant at) {
-    return new Lease(holder, epoch, revision + 1, at, duration, inSync, primaries, handoverTo);
+    return new Lease(
+        holder, epoch, revision + 1, at, duration, inSync, primaries, handoverTo, inventories);
   }
 
   public Lease withHolder(Optional<String> newHolder) {
     return new Lease(
-        newHolder, epoch, revision, renewedAt, duration, inSync, primaries, handoverTo);
+        newHolder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories);
   }
 
   public Lease withEpoch(long newEpoch) {
     return new Lease(
-        holder, newEpoch, revision, renewedAt, duration, inSync, primaries, handoverTo);
+        holder,
+        newEpoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories);
   }
 
   public Lease withInSync(Set<MemberId> members) {
-    return new Lease(holder, epoch, revision, renewedAt, duration, members, primaries, handoverTo);
+    return new Lease(
+        holder, epoch, revision, renewedAt, duration, members, primaries, handoverTo, inventories);
   }
 
   /** The same lease with that primary set. */
   public Lease withPrimaries(Set<String> names) {
-    return new Lease(holder, epoch, revision, renewedAt, duration, inSync, names, handoverTo);
+    return new Lease(
+        holder, epoch, revision, renewedAt, duration, inSync, names, handoverTo, inventories);
   }
 
   public Lease withHandoverTo(Optional<String> target) {
-    return new Lease(holder, epoch, revision, renewedAt, duration, inSync, primaries, target);
+    return new Lease(
+        holder, epoch, revision, renewedAt, duration, inSync, primaries, target, inventories);
   }
 
   public Lease withDuration(Duration newDuration) {
     return new Lease(
-        holder, epoch, revision, renewedAt, newDuration, inSync, primaries, handoverTo);
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        newDuration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories);
+  }
+
+  public Lease withInventories(Map<MemberId, Long> numbers) {
+    return new Lease(
+        holder, epoch, revision, renewedAt, duration, inSync, primaries, handoverTo, numbers);
   }
 }

@@ -104,6 +104,9 @@ public final class Standing {
   /** What the others said of themselves while there is no lease, by name. */
   Map<String, Said> claims = Map.of();
 
+  /** The last inventory that each member has told of, as the incarnation that was heard last. */
+  Map<MemberId, Long> inventories = Map.of();
+
   Optional<Pending> pending = Optional.empty();
 
   /** Whether the answer to the last compare-and-swap is still to come. */
@@ -195,6 +198,7 @@ public final class Standing {
     c.askedAt = askedAt;
     c.silentTo = silentTo;
     c.claims = claims;
+    c.inventories = inventories;
     c.pending = pending;
     c.awaitsAnswer = awaitsAnswer;
     c.doubtful = doubtful;
@@ -258,6 +262,11 @@ public final class Standing {
    */
   public Optional<Lease> newestLease() {
     return lease.isPresent() || storeAway ? remembered : Optional.empty();
+  }
+
+  /** Whether the lease store has answered since the start, be it that there is no lease. */
+  public boolean hasReadLease() {
+    return leaseRead;
   }
 
   /** Whether the lease store did not answer the last time. */

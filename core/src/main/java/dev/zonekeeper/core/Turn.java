@@ -51,10 +51,11 @@ final class Turn {
   }
 
   /** Proposes a lease, if no other proposal is under way. */
-  void write(Purpose purpose, Lease next) {
+  void write(Purpose purpose, Lease wanted) {
     if (!canWrite()) {
       return;
     }
+    Lease next = Inventories.into(wanted, s);
     Optional<String> expected = s.lease.map(View::version).or(() -> s.outdated);
     s.pending = Optional.of(new Pending(purpose, expected, next, false));
     s.awaitsAnswer = true;

@@ -3,12 +3,17 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.zonekeeper.agent.home.Inventory;
+import dev.zonekeeper.cluster.lease.LeaseJson;
+import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,6 +108,66 @@ final class DisksTest {
       writers.awaitMore(SOME);
       writers.stopAndCheck(cluster);
     }
+  }
+
+  /** As from a snapshot of its volume: nothing in the folder tells that it is old. */
+  @Test
+  void an_old_copy_of_the_last_leaders_disk_put_back() throws IOException {
+    putBack((copy, data) -> {
+      Folders.delete(data);
+      Files.move(copy, data);
+    });
+  }
+
+  @Test
+  void an_old_copy_of_one_zones_files_put_back_at_the_last_leader() throws IOException {
+    putBack((copy, data) -> {
+      for (Path file : found(copy.resolve("dyn"), "example.com*")) {
+        Files.copy(file, data.resolve(copy.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
+      }
+      Folders.delete(copy);
+    });
+  }
+
+  private interface Restore {
+    void run(Path copy, Path data) throws IOException;
+  }
+
+  private static void putBack(Restore restore) throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String leader = cluster.leader();
+    Path data = cluster.folder(leader).resolve("data");
+    Path copy = data.resolveSibling("copy");
+    try (Writers writers = Writers.at(cluster)) {
+      await("no file has gone while it was copied")
+          .until(() -> Program.of("cp", "-aT", data.toString(), copy.toString()).run().exit() == 0);
+      writers.awaitMore(SOME);
+      long taken = Inventory.read(data.resolve("inventory.json")).number();
+      await("the lease knows of an inventory with these updates")
+          .atMost(LocalCluster.HEALING)
+          .until(() -> witnessed(cluster, leader) > taken + 1);
+      cluster.status().primaries().forEach(one -> cluster.kill(one.name(), What.BOTH, Signal.KILL));
+
+      restore.run(copy, data);
+      cluster.start(leader);
+      cluster.awaitStatus(
+          "it leads, or knows that it must not",
+          s ->
+              leader.equals(s.leader())
+                  || s.member(leader).why().contains("not in the in-sync set"));
+      cluster.upAgain();
+
+      writers.awaitMore(SOME);
+      writers.stopAndCheck(cluster);
+    }
+  }
+
+  private static long witnessed(LocalCluster cluster, String member) throws IOException {
+    Lease lease = LeaseJson.fromJson(new ObjectMapper().readTree(cluster.leaseFile().toFile()));
+    return lease.inSync().stream()
+        .filter(id -> id.name().equals(member))
+        .mapToLong(id -> lease.inventories().getOrDefault(id, 0L))
+        .sum();
   }
 
   private static List<Path> found(Path folder, String pattern) throws IOException {

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  */
 final class LeaseObject {
   private static final int MAX_TRANSITIONS = Integer.MAX_VALUE;
+  private static final Pattern INVENTORY = Pattern.compile("([^=]+)=([^:]+):(\\d{1,18})");
 
   private LeaseObject() {}
 
@@ -46,6 +49,7 @@ final class LeaseObject {
         annotations,
         Names.PRIMARIES,
         Optional.of(String.join(",", new TreeSet<>(lease.primaries()))).filter(n -> !n.isEmpty()));
+    put(annotations, Names.INVENTORIES, text(inventories(lease.inventories())));
     put(annotations, Names.HANDOVER_TO, lease.handoverTo());
     put(annotations, Names.REVISION, Optional.of(Long.toString(lease.revision())));
     int transitions = transitions(lease.epoch());
@@ -96,7 +100,8 @@ final class LeaseObject {
           duration(name, spec, annotations),
           inSync(name, annotations.get(Names.IN_SYNC)),
           names(annotations.getOrDefault(Names.PRIMARIES, "")),
-          text(annotations.get(Names.HANDOVER_TO)));
+          text(annotations.get(Names.HANDOVER_TO)),
+          inventories(annotations.getOrDefault(Names.INVENTORIES, "")));
     } catch (IllegalArgumentException | DateTimeException wrong) {
       throw unreadable(name, "spec", wrong.getMessage(), wrong);
     }
@@ -134,7 +139,8 @@ final class LeaseObject {
         lease.duration(),
         lease.inSync(),
         lease.primaries(),
-        lease.handoverTo());
+        lease.handoverTo(),
+        lease.inventories());
   }
 
   /** A lease that was deleted and made anew is another object, so it has another version. */
@@ -221,6 +227,25 @@ final class LeaseObject {
         .map(String::strip)
         .filter(name -> !name.isEmpty())
         .collect(Collectors.toSet());
+  }
+
+  private static String inventories(Map<MemberId, Long> numbers) {
+    return numbers.keySet().stream()
+        .map(member -> member.name() + "=" + member.incarnation() + ":" + numbers.get(member))
+        .sorted()
+        .collect(Collectors.joining(","));
+  }
+
+  /** What cannot be read is left out: the lease holds without it. */
+  private static Map<MemberId, Long> inventories(String text) {
+    return names(text).stream()
+        .map(INVENTORY::matcher)
+        .filter(Matcher::matches)
+        .collect(
+            Collectors.toMap(
+                one -> new MemberId(one.group(1), one.group(2)),
+                one -> Long.parseLong(one.group(3)),
+                Math::max));
   }
 
   private static String inSync(Set<MemberId> members) {

@@ -31,6 +31,9 @@ final class Names {
   /** Annotation of the lease: the names of the primary set, with commas. */
   static final String PRIMARIES = PREFIX + "primaries";
 
+  /** Annotation of the lease: {@code name=incarnation:number} of each member's last inventory. */
+  static final String INVENTORIES = PREFIX + "inventories";
+
   /** Annotation of the lease: who shall lead. May be set by hand. */
   static final String HANDOVER_TO = PREFIX + "handover-to";
 

@@ -36,6 +36,8 @@ class LeaseObjectTest {
         LEASE.withHolder(Optional.empty()),
         LEASE.withHandoverTo(Optional.of("demo-primary-1")),
         LEASE.withInSync(Set.of()),
+        LEASE.withInventories(
+            Map.of(new MemberId("p-0", "a1"), 0L, new MemberId("p-0", "c3"), 1L << 40)),
         LEASE.withEpoch(65536),
         LEASE.withEpoch(Integer.MAX_VALUE),
         LEASE.withEpoch(Integer.MAX_VALUE + 1L),

@@ -140,7 +140,7 @@ final class JournalNotes {
   /**
    * named shortens a journal by a new one, has this in the place of the old one, and goes by it.
    */
-  private static Path aside(Path journal) {
+  static Path aside(Path journal) {
     return journal.resolveSibling(journal.getFileName().toString().replaceAll("jnl$", "jbk"));
   }
 

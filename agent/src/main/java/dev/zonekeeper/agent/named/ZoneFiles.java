@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -125,6 +126,34 @@ public final class ZoneFiles {
       noteJournal(zone, true);
     }
     return isSaved;
+  }
+
+  /**
+   * Up to which serial each zone file leads, with its journal, by the name of the file. Without
+   * those that do not tell.
+   */
+  public Map<String, ZoneSerial> serials() throws IOException {
+    Map<String, ZoneSerial> serials = new HashMap<>();
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(workDir.resolve(FOLDER), "*" + SUFFIX)) {
+      for (Path file : all) {
+        end(file).ifPresent(end -> serials.put(file.getFileName().toString(), new ZoneSerial(end)));
+      }
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
+    }
+    return serials;
+  }
+
+  private static OptionalLong end(Path file) {
+    try {
+      Path journal = journal(file);
+      OptionalLong end =
+          JournalNotes.end(Files.exists(journal) ? journal : JournalNotes.aside(journal));
+      return end.isPresent() ? end : SoaHead.serial(file);
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
   }
 
   /** named has ended in order, and written the zones: most of them do without their journals. */

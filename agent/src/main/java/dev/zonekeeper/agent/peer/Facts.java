@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * {@code lease-revision}, {@code lease-in-sync}, {@code lease-primaries}, and {@code
  * wanted-primaries}, the primary set that its cluster file asks for. {@code kept-epoch} and {@code
  * kept-revision} say which edition of the lease is on its disk. {@code damaged} says that its named
- * could not load all that it had, {@code leaving} that it ends.
+ * could not load all that it had, {@code leaving} that it ends. {@code inventory} is the number of
+ * the last one on its disk.
  */
 public record Facts(Map<String, String> values) {
   /** The role of a member that only answers queries. */

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,13 +32,23 @@ public final class LeaseJson {
     node.put("durationMillis", lease.duration().toMillis());
     ArrayNode inSync = node.putArray("inSync");
     lease.inSync().stream()
-        .sorted((a, b) -> a.toString().compareTo(b.toString()))
-        .forEach(
-            m -> inSync.addObject().put("member", m.name()).put("incarnation", m.incarnation()));
+        .sorted(Comparator.comparing(MemberId::toString))
+        .forEach(m -> add(inSync, m));
     ArrayNode primaries = node.putArray("primaries");
     lease.primaries().stream().sorted().forEach(primaries::add);
     node.put("handoverTo", lease.handoverTo().orElse(null));
+    lease.inventories().keySet().stream()
+        .sorted(Comparator.comparing(MemberId::toString))
+        .forEach(
+            m -> add(node.withArray("inventories"), m).put("number", lease.inventories().get(m)));
     return node;
+  }
+
+  private static ObjectNode add(ArrayNode members, MemberId member) {
+    return members
+        .addObject()
+        .put("member", member.name())
+        .put("incarnation", member.incarnation());
   }
 
   /**
@@ -47,7 +60,11 @@ public final class LeaseJson {
     try {
       Set<MemberId> inSync = new HashSet<>();
       for (JsonNode m : field(node, "inSync")) {
-        inSync.add(new MemberId(field(m, "member").asText(), field(m, "incarnation").asText()));
+        inSync.add(member(m));
+      }
+      Map<MemberId, Long> inventories = new HashMap<>();
+      for (JsonNode m : node.path("inventories")) {
+        inventories.put(member(m), field(m, "number").asLong());
       }
       Set<String> primaries = new HashSet<>();
       node.path("primaries").forEach(name -> primaries.add(name.asText()));
@@ -59,10 +76,15 @@ public final class LeaseJson {
           Duration.ofMillis(field(node, "durationMillis").asLong()),
           inSync,
           primaries,
-          text(node, "handoverTo"));
+          text(node, "handoverTo"),
+          inventories);
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new IOException("not a lease: " + e.getMessage(), e);
     }
+  }
+
+  private static MemberId member(JsonNode node) throws IOException {
+    return new MemberId(field(node, "member").asText(), field(node, "incarnation").asText());
   }
 
   private static JsonNode field(JsonNode node, String name) throws IOException {
