@@ -39,6 +39,8 @@ final class OtherMembers {
   private final Map<String, Heard> primaries = new ConcurrentHashMap<>();
   private final Map<String, Heard> secondaries = new ConcurrentHashMap<>();
 
+  private final Reach reach = new Reach(this::suspects, one -> answers(Set.of(one)).isPresent());
+
   /** Those that have said that they end. */
   private final Set<String> leaving = ConcurrentHashMap.newKeySet();
 
@@ -106,6 +108,16 @@ final class OtherMembers {
   /** The members of the primary set that were heard lately. */
   Set<MemberId> primaries() {
     return heardLately(primaries);
+  }
+
+  Reach reach() {
+    return reach;
+  }
+
+  private Set<String> suspects() {
+    return election.standing().waitsInVain()
+        ? primaries().stream().map(MemberId::name).collect(Collectors.toSet())
+        : Set.of();
   }
 
   /** The secondaries that were heard lately. */

@@ -550,6 +550,7 @@ final class PrimaryMember
     boolean leadsWell =
         standing.ownEpoch().isPresent()
             && !standing.isStuck(MemberParts.now())
+            && !others.reach().reachesNobody()
             && (named.isHealthy() || standing.role() instanceof Role.Promoting);
     boolean hears = standing.ownEpoch().isPresent() || !election.suspectsLeader();
     Facts facts =

@@ -251,6 +251,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("upkeep", member::upkeep);
     threads.start("disk-watch", member::watchDisk);
     threads.start("stocktaking", member.stocktaking()::run);
+    threads.start("reach", member.others().reach()::watch);
     threads.start("wishes", member.wishes()::run);
     threads.start("cluster-watch", () -> parts.cluster().run(member::configure));
     threads.start("cluster-keys-watch", () -> parts.followClusterKeys(member::refresh));

@@ -347,6 +347,11 @@ public final class Standing {
     return primarySet().required(settings.minInSync());
   }
 
+  /** Whether this member leads, and one that is in sync does not confirm. */
+  public boolean waitsInVain() {
+    return ownEpoch().isPresent() && !lagging.isEmpty();
+  }
+
   /**
    * Whether this leader cannot go on: a member does not confirm, and the lease, which would have to
    * say so, could not be written for as long as it lasts. Another member may reach the store.

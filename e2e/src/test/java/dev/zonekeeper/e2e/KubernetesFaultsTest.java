@@ -180,22 +180,33 @@ final class KubernetesFaultsTest {
   @Test
   @Order(12)
   void the_leader_is_cut_off_from_its_peers() {
+    cutOff("the leader cut off from its peers", List.of("-s", "-d"), List.of("--dport", "--sport"));
+  }
+
+  /** As by a network policy for what goes out: its peers hear it, and it can commit nothing. */
+  @Test
+  @Order(12)
+  void the_leader_reaches_no_peer_while_all_reach_it() {
+    cutOff("the leader cut off from its peers' ports", List.of("-s"), List.of("--dport"));
+  }
+
+  private static void cutOff(String what, List<String> sides, List<String> ports) {
     DEEDS.whileClientsWrite(
-        "the leader cut off from its peers for 8 s",
+        what,
         (cluster, leader) -> {
           String address = cluster.pod(leader).at("/status/podIP").asText();
-          cut("-I", address);
+          cut("-I", address, sides, ports);
           try {
             cluster.awaitAnotherLeader(leader);
           } finally {
-            cut("-D", address);
+            cut("-D", address, sides, ports);
           }
         });
   }
 
-  private static void cut(String change, String address) {
-    for (String side : new String[] {"-s", "-d"}) {
-      for (String port : new String[] {"--dport", "--sport"}) {
+  private static void cut(String change, String address, List<String> sides, List<String> ports) {
+    for (String side : sides) {
+      for (String port : ports) {
         Program.of(
                 "iptables",
                 "--wait",
