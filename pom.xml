@@ -50,7 +50,8 @@
     <logback.version>1.6.6</logback.version>
     <jackson.version>2.22.4</jackson.version>
     <kubernetes-client.version>7.9.0</kubernetes-client.version>
-    <operator-sdk.version>5.3.2</operator-sdk.version>
+    <!-- 5.3 drops the event of an edit that comes while the status is written. -->
+    <operator-sdk.version>5.5.0</operator-sdk.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- 1.10 prints a notice to its readers into the output of every run. -->

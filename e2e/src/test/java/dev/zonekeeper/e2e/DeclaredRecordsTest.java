@@ -86,6 +86,20 @@ class DeclaredRecordsTest {
     awaitAnswer("web.example.com", "A");
   }
 
+  /** Without a zone, its status is written at once: just when the next edit comes. */
+  @Test
+  void an_edit_is_seen_that_comes_while_the_status_is_written() {
+    for (int edit = 1; edit <= 80; edit++) {
+      operator.apply(
+          record("ARecord", "hasty", "name: hasty, ipv4Addresses: [192.0.2.%d]".formatted(edit))
+              .replace("zoneRef: example", "zoneRef: none"));
+      if (edit % 2 == 0) {
+        operator.awaitReason("ARecord", "hasty", "NotSelected");
+      }
+    }
+    operator.delete("ARecord", "hasty");
+  }
+
   @Test
   void each_kind_is_in_dns_as_it_says() {
     operator.apply(

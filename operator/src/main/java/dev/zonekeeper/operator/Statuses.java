@@ -2,6 +2,8 @@ package dev.zonekeeper.operator;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations.Options;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 
 /** How a status is written. */
@@ -19,8 +21,20 @@ final class Statuses {
     return UpdateControl.patchStatus(only);
   }
 
+  /**
+   * The same before the controller goes on. No event is held back for it: that could be one of
+   * somebody else's edit.
+   */
+  static <T, R extends CustomResource<?, T>> void writeNow(
+      R resource, T status, Context<R> context) {
+    var _ =
+        context
+            .resourceOperations()
+            .serverSideApplyPrimaryStatus(only(resource, status), Options.cacheOnly());
+  }
+
   /** The resource with its name and this status alone. */
-  static <T, R extends CustomResource<?, T>> R only(R resource, T status) {
+  private static <T, R extends CustomResource<?, T>> R only(R resource, T status) {
     resource.setMetadata(
         new ObjectMetaBuilder()
             .withName(resource.getMetadata().getName())

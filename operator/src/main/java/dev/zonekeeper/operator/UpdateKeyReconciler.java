@@ -274,7 +274,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private static void note(UpdateKey key, Context<UpdateKey> context, UpdateKeyStatus status) {
     UpdateKey copy = new UpdateKey();
     copy.setMetadata(key.getMetadata());
-    var _ = context.resourceOperations().serverSideApplyPrimaryStatus(Statuses.only(copy, status));
+    Statuses.writeNow(copy, status, context);
     key.setStatus(status);
   }
 

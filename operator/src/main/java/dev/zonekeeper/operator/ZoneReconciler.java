@@ -311,7 +311,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             target.address().orElse(null));
     DnsZone copy = new DnsZone();
     copy.setMetadata(zone.getMetadata());
-    var _ = context.resourceOperations().serverSideApplyPrimaryStatus(Statuses.only(copy, next));
+    Statuses.writeNow(copy, next, context);
     zone.setStatus(next);
   }
 

@@ -145,7 +145,10 @@ public final class ZonekeeperOperator implements AutoCloseable {
     } else {
       informer.withNamespaces(settings.watched());
     }
-    informer.withOnUpdateFilter(Bell::isAnother);
+    // A new one gets its finalizer first, and is looked at when it has that.
+    informer.withOnUpdateFilter((now, before) ->
+        Bell.isAnother(now, before)
+            || now.hasFinalizer(FINALIZER) != before.hasFinalizer(FINALIZER));
     var _ =
         operator.register(
             reconciler,
@@ -165,6 +168,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
                 operator.getConfigurationService(),
                 informer.buildForController(),
                 false,
+                true,
                 null));
   }
 
