@@ -426,7 +426,11 @@ final class MemberZones {
     Set<Name> missing = put(visible);
     Map<Name, String> all = new HashMap<>(next.ids());
     all.put(ZoneSpec.CATALOG, ZoneSpec.FIRST);
-    parts.files().quarantineAllBut(all, next.last().keySet(), unwritten(before, next));
+    try {
+      parts.files().quarantineAllBut(all, next.last().keySet(), unwritten(before, next));
+    } catch (IOException e) { // no zone gets their ids again, so they are in nobody's way
+      LOG.error("files of zones that are gone stay where they are: {}", e.toString());
+    }
     return missing;
   }
 

@@ -17,6 +17,7 @@ import org.xbill.DNS.Name;
 /** Makes a TSIG key for clients and says what it may change. */
 public final class KeyAddition {
   private static final Duration KNOWN = Duration.ofSeconds(30);
+  private static final String OWN = "zonekeeper-";
 
   private final Place place;
   private final Waiting waiting;
@@ -104,6 +105,10 @@ public final class KeyAddition {
   private static void checkNew(ClusterFile cluster, Name name) throws OperationFailed {
     if (name.isWild()) {
       throw OperationFailed.refused("a key's name cannot begin with *: to BIND it means all keys");
+    }
+    if (name.canonicalize().toString().startsWith(OWN)) {
+      throw OperationFailed.refused(
+          "names that begin with " + OWN + " are for the cluster's own keys; take another");
     }
     if (has(cluster, name)) {
       throw OperationFailed.refused("key " + name.toString(true) + " is there already");

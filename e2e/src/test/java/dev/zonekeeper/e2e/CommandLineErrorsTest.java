@@ -51,6 +51,11 @@ final class CommandLineErrorsTest {
   }
 
   @Test
+  void no_client_gets_the_name_of_the_clusters_own_key() {
+    assertThat(refused("key add Zonekeeper-cluster --zone example.com").err()).contains("own keys");
+  }
+
+  @Test
   void a_zone_that_exists_is_not_added() {
     assertThat(refused("zone add example.com").err()).contains("example.com");
   }

@@ -27,6 +27,9 @@ public final class Quarantine {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
+  /** File systems take 255 characters, and it may get a number. */
+  private static final int LONGEST_NAME = 240;
+
   /** What a removed zone has left. */
   enum Left {
     /** What clients may have written, for somebody who did not mean the zone to go. */
@@ -73,7 +76,8 @@ public final class Quarantine {
   }
 
   private Path take(String prefix, Path file, String zone, String reason) throws IOException {
-    Path folder = newFolder(prefix + STAMP.format(clock.instant()) + "-" + file.getFileName());
+    String name = prefix + STAMP.format(clock.instant()) + "-" + file.getFileName();
+    Path folder = newFolder(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
     Files.writeString(
         folder.resolve("reason.txt"),
         "zone %s%n%s%n%s%n".formatted(zone, clock.instant(), reason),

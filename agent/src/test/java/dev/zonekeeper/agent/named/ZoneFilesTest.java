@@ -126,6 +126,19 @@ class ZoneFilesTest {
   }
 
   @Test
+  void aZoneWithTheLongestNameAndIdCanBeRemoved() throws Exception {
+    Name zone = Name.fromConstantString(("a".repeat(60) + ".").repeat(4));
+    String id = "1".repeat(32) + "-" + "2".repeat(16);
+    files.begin(zone, id, Files.writeString(folder.resolve("seed"), "data"));
+    files.ids(Map.of(zone, id));
+    files.beginNoMore();
+
+    files.quarantineAllBut(Map.of(), Set.of(zone), Map.of());
+
+    assertThat(files.exist(zone)).isFalse();
+  }
+
+  @Test
   void aZoneThatIncludesAnotherFileIsRefusedForThatMayChange() throws Exception {
     Path seed = Files.writeString(folder.resolve("seed"), "$TTL 60\n$include more\n");
 

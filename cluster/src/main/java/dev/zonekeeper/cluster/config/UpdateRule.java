@@ -8,17 +8,24 @@ import java.util.regex.Pattern;
  * anything, is for {@code named-checkconf} to say.
  */
 public final class UpdateRule {
+  /** Possessive: else each word takes some of the stack. */
   private static final Pattern HARMLESS =
-      Pattern.compile("(?!.*/[*/])[!-~&&[^;{}\"'#]]+( [!-~&&[^;{}\"'#]]+)*");
+      Pattern.compile("(?!.*/[*/])[!-~&&[^;{}\"'#]]+( [!-~&&[^;{}\"'#]]+)*+");
+
+  private static final int LONGEST = 4000;
 
   private UpdateRule() {}
 
   /**
    * The rule, if it cannot end the statement that it is written into.
    *
-   * @throws IllegalArgumentException it could
+   * @throws IllegalArgumentException it could, or it has more than 4000 characters
    */
   public static String checked(String rule) {
+    if (rule.length() > LONGEST) {
+      throw new IllegalArgumentException(
+          "rule: expected at most %d characters, found %d".formatted(LONGEST, rule.length()));
+    }
     if (!HARMLESS.matcher(rule).matches()) {
       throw new IllegalArgumentException(
           "rule: expected an update-policy rule such as \"zonesub ANY\", words apart by one space"
