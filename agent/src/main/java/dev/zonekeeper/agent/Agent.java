@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,13 @@ public final class Agent {
       LOG.info("{} runs as {}", parts.name(), parts.home().id());
       Thread stopper = Thread.ofPlatform().name("stop").unstarted(() -> stop(process, ended));
       Runtime.getRuntime().addShutdownHook(stopper);
-      ended.await();
+      while (!ended.await(1, TimeUnit.SECONDS)) {
+        if (surroundings.isToEnd()) {
+          // Not in this thread, which closes the parts when the member has stopped.
+          Thread.ofPlatform().name("exit").start(() -> Runtime.getRuntime().exit(0));
+          ended.await();
+        }
+      }
     }
   }
 

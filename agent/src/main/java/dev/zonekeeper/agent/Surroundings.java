@@ -18,6 +18,14 @@ public interface Surroundings extends AutoCloseable {
   /** For how long clients may still be sent to a member that is not ready any more. */
   Duration forgetsWithin();
 
+  /**
+   * Whether the member has been told to end. It may not have got the signal: the kernel drops one
+   * for the first process of a container that comes before Java has a handler for it.
+   */
+  default boolean isToEnd() {
+    return false;
+  }
+
   /** Told what the member is, again and again; returns at once. */
   void show(Showing now);
 

@@ -145,6 +145,15 @@ public final class KubernetesSurroundings implements Surroundings {
     return environment.stopDelay().orElse(Duration.ZERO);
   }
 
+  /** By its address: what is seen may be the pod of that name before. */
+  @Override
+  public boolean isToEnd() {
+    MemberPod own = pods.now().get(environment.pod());
+    return own != null
+        && own.isDeleted()
+        && own.addresses().contains(environment.addresses().getFirst());
+  }
+
   @Override
   public synchronized void show(Showing now) {
     roles.show(new RoleOnPods.Marks(now.role(), now.inSync()));

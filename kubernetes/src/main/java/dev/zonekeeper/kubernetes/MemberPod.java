@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param created orders pods that seem to be at the same address
  * @param role its label, which its agent has set
  * @param inSync its annotation, which its agent has set
+ * @param isDeleted whether its grace period runs
  */
 record MemberPod(
     String name,
@@ -24,7 +25,8 @@ record MemberPod(
     Instant created,
     List<InetAddress> addresses,
     Optional<String> role,
-    Optional<String> inSync) {
+    Optional<String> inSync,
+    boolean isDeleted) {
 
   static MemberPod of(Pod pod) {
     ObjectMeta meta = pod.getMetadata();
@@ -35,7 +37,8 @@ record MemberPod(
         created(meta),
         addresses(pod),
         value(meta.getLabels(), Names.ROLE),
-        value(meta.getAnnotations(), Names.IN_SYNC));
+        value(meta.getAnnotations(), Names.IN_SYNC),
+        pod.isMarkedForDeletion());
   }
 
   private static Instant created(ObjectMeta meta) {

@@ -18,6 +18,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -655,5 +657,20 @@ class KubernetesSurroundingsTest {
     Map<String, String> environment = environment();
     environment.put(name, value);
     return environment;
+  }
+
+  @Test
+  void aMemberWhosePodWasDeletedWhileItStartedKnowsThatItIsToEnd() throws Exception {
+    pod(SELF, "");
+    var own = admin.client().pods().inNamespace(NS).withName(SELF);
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    own.subresource("status").patch(merge, "{\"status\": {\"podIP\": \"10.0.0.10\"}}");
+    own.patch(merge, "{\"metadata\": {\"finalizers\": [\"example.com/grace\"]}}");
+    try {
+      own.delete();
+      await().atMost(SOON).until(surroundings()::isToEnd);
+    } finally {
+      own.patch(merge, "{\"metadata\": {\"finalizers\": null}}");
+    }
   }
 }
