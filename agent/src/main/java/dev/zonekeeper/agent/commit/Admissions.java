@@ -105,6 +105,9 @@ final class Admissions {
    * nothing of it then.
    */
   private boolean has(ZoneCommitter zone, MemberId member) {
+    if (isNothingYet(zone)) {
+      return true;
+    }
     Optional<ZoneSerial> head = zone.head();
     Optional<ZoneSerial> line = waitedFor.contains(member) ? head : zone.committed().or(zone::head);
     return head.isPresent() && zone.hasConfirmed(member, line.orElse(head.get()));
@@ -113,12 +116,20 @@ final class Admissions {
   /** A zone that had not been raised when waiting began is covered by any serial of this epoch. */
   private boolean isCovered(Map.Entry<Name, ZoneSerial> needed, MemberId member) {
     ZoneCommitter zone = zones.get(needed.getKey());
-    if (zone == null) {
-      return true; // it was removed
+    if (zone == null || isNothingYet(zone)) {
+      return true;
     }
     if (needed.getValue() == null) {
       needed.setValue(zone.head().orElse(null));
     }
     return needed.getValue() != null && zone.hasConfirmed(member, needed.getValue());
+  }
+
+  /**
+   * Nobody is told of it before a commit of the catalog, which may need the very member that is to
+   * come in. Nor is it served before all hold it that are waited for.
+   */
+  private static boolean isNothingYet(ZoneCommitter zone) {
+    return zone.isBeingMade() && zone.head().isEmpty();
   }
 }

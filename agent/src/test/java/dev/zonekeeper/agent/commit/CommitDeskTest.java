@@ -199,6 +199,21 @@ final class CommitDeskTest {
     assertThat(desk.isCovered(OTHER)).isTrue();
   }
 
+  @Test
+  void a_zone_that_cannot_be_made_for_want_of_members_keeps_none_from_coming_in() {
+    Name made = Name.fromConstantString("example.net.");
+    member = CommitDeskTest::confirmed;
+    desk.zones(List.of(spec(ZONE, 0), spec(made, 0)), Set.of(made), Set.of());
+    desk.waitFor(Set.of(OTHER), 2);
+    desk.open(EPOCH);
+    await()
+        .untilAsserted(() -> {
+          look();
+          assertThat(caughtUp).contains(OTHER);
+          assertThat(covered).contains(OTHER);
+        });
+  }
+
   /** Commits wait for it until all others have kept that it is out. One of them may have died. */
   @Test
   void a_member_that_was_taken_out_and_is_waited_for_still_can_come_back() {
