@@ -76,6 +76,7 @@ final class Stocktaking {
 
   /** Checks what this member began with, and then takes inventories until interrupted. */
   void run() throws InterruptedException {
+    awaitLoaded(zonesOf(olderFiles));
     List<Name> old = zonesOf(olderFiles);
     if (!old.isEmpty()) {
       giveUp("the files of " + old + " are older than they were");
@@ -100,6 +101,14 @@ final class Stocktaking {
         : named.zones().stream()
             .filter(zone -> files.contains(fileOf(zone)) && named.error(zone).isEmpty())
             .toList();
+  }
+
+  private void awaitLoaded(List<Name> zones) throws InterruptedException {
+    try {
+      named.awaitZones(Set.copyOf(zones));
+    } catch (IOException e) {
+      LOG.debug("they count as old", e);
+    }
   }
 
   private String fileOf(Name zone) {
