@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -56,9 +55,6 @@ final class Wishes {
 
   /** How long other changes wait for one that comes back; then it is tried again. */
   private static final Duration BACK = Duration.ofSeconds(3);
-
-  /** Fewer than these may go at once, though they are most of the zones. */
-  private static final int FEW = 3;
 
   /** So many zones a complaint names. */
   private static final int NAMED = 10;
@@ -107,9 +103,7 @@ final class Wishes {
   private final Semaphore news = new Semaphore(0);
   private final Map<Name, Refusal> refused = new ConcurrentHashMap<>();
   private final Set<Asked> asked = ConcurrentHashMap.newKeySet();
-
-  /** Zones that a file took away with most of the others, and did not name again since. */
-  private Set<Name> kept = Set.of();
+  private final KeptZones kept = new KeptZones();
 
   private int revision;
   private long term;
@@ -149,28 +143,14 @@ final class Wishes {
       asked.removeIf(zone -> file.zone(zone.zone()).isEmpty());
     }
     revision = file.revision();
-    keepWhatMostLack(file);
+    keptOf(zones.shown(), file);
   }
 
-  /**
-   * A file that takes most zones away at once does not mean it, whatever it adds later and whoever
-   * leads then, until it has one of these zones again.
-   */
-  private void keepWhatMostLack(ClusterFile file) {
-    Set<Name> present = zones.shown().names();
-    Set<Name> named = byName(file).keySet();
-    Set<Name> gone =
-        asked.stream()
-            .map(Asked::zone)
-            .filter(zone -> present.contains(zone) && !named.contains(zone))
-            .collect(Collectors.toSet());
-    if (kept.isEmpty() || !gone.containsAll(kept)) {
-      kept = gone.size() >= FEW && gone.size() > present.size() / 2 ? Set.copyOf(gone) : Set.of();
-    }
-  }
-
-  private synchronized Set<Name> kept() {
-    return kept;
+  private Set<Name> keptOf(Catalog now, ClusterFile file) {
+    return kept.after(
+        now.names(),
+        byName(file).keySet(),
+        asked.stream().map(Asked::zone).collect(Collectors.toSet()));
   }
 
   /** A program has written it that knows nothing of its lists, or a person in a hurry. */
@@ -239,9 +219,9 @@ final class Wishes {
   private boolean isCarriedOut() throws InterruptedException {
     try {
       ClusterFile file = parts.cluster().current();
-      carryOut(file);
+      Set<Name> held = carryOut(file);
       expect();
-      waitsFor = null;
+      tellOf(held);
       carriedOut = file.digest();
       return areAllBack;
     } catch (NotCommittedException | IOException e) {
@@ -260,6 +240,18 @@ final class Wishes {
     return false;
   }
 
+  private void tellOf(Set<Name> held) {
+    String before = waitsFor;
+    waitsFor =
+        held.isEmpty()
+            ? null
+            : "the cluster file took most zones away at once; the cluster keeps %d. If that was meant, remove them one by one: %s"
+                .formatted(held.size(), some(held));
+    if (waitsFor != null && !waitsFor.equals(before)) {
+      LOG.error("{}", waitsFor);
+    }
+  }
+
   /** It is tried again twice a second, and what lasts would fill the disk with lines of the log. */
   private boolean isNews(Exception why) {
     String before = waitsFor;
@@ -267,7 +259,8 @@ final class Wishes {
     return !waitsFor.equals(before);
   }
 
-  private void carryOut(ClusterFile file)
+  /** Returns the zones that stay though the file takes them away. */
+  private Set<Name> carryOut(ClusterFile file)
       throws NotMeant, NotCommittedException, IOException, BadConfiguration, InterruptedException {
     comesAfter(file);
     term = epoch();
@@ -286,23 +279,12 @@ final class Wishes {
     }
     has(now, file);
     Set<Name> unwanted = unwanted(now, file);
-    Set<Name> gone = new HashSet<>(unwanted);
-    gone.removeIf(zone -> file.zone(zone).isPresent()); // another one of that name is asked for
-    int all = now.zones().size();
-    Set<Name> held = kept();
-    Set<Name> others = new HashSet<>(gone);
-    others.removeAll(held);
-    boolean areOthersMeant = others.size() < FEW || others.size() <= all / 2;
-    unwanted.removeAll(areOthersMeant ? held : gone);
-    boolean isMeant = areOthersMeant && Collections.disjoint(gone, held);
+    Set<Name> held = keptOf(now, file);
+    unwanted.removeAll(held);
     now = remove(now, unwanted, file);
     now = changeRights(now, file, wished);
     add(now, file, wished);
-    if (!isMeant) {
-      throw new NotMeant(
-          "the cluster file takes %d of %d zones away at once; the cluster keeps them. If that is meant, name them again and take them out in steps: %s"
-              .formatted(gone.size(), all, some(gone)));
-    }
+    return held;
   }
 
   /**

@@ -47,6 +47,8 @@ public final class ZoneAddition {
       Name zone, Optional<Path> file, List<InetSocketAddress> notify, Optional<String> key)
       throws IOException, OperationFailed {
     checkNew(place.cluster(), zone);
+    StatusReader reader = new StatusReader(place);
+    checkNotServed(reader.read(), zone.toString(true));
     Optional<ClusterFile.Key> writer = writer(place.cluster(), key);
     String id = Ids.next();
     Seed seed = seed(zone, id, file);
@@ -61,7 +63,6 @@ public final class ZoneAddition {
             cluster -> isOf(cluster, zone, id) ? ZoneRemoval.without(cluster, zone) : cluster,
             List.of(zone.toString(true)),
             seed.kept());
-    StatusReader reader = new StatusReader(place);
     waiting.until(() -> reader.read().missing(zone.toString(true)), SERVED);
     return new Added(writer, seed.isSigned());
   }
@@ -123,7 +124,16 @@ public final class ZoneAddition {
     }
   }
 
-  /** The same once more while nobody else can change the file. */
+  /** The new one would take its place, and all its records with it. */
+  private static void checkNotServed(ClusterStatus status, String zone) throws OperationFailed {
+    if (status.leader().filter(one -> status.member(one).serials().containsKey(zone)).isPresent()) {
+      throw OperationFailed.refused(
+          "zone %s is still served, though the cluster file lacks it; name it there again, or first: zone remove %s"
+              .formatted(zone, zone));
+    }
+  }
+
+  /** As {@link #checkNew}, while nobody else can change the file. */
   private static void checkNewInFile(ClusterFile cluster, Name zone) throws ConfigException {
     if (cluster.zone(zone).isPresent()) {
       throw new ConfigException("zone " + zone.toString(true) + " is there already");

@@ -294,6 +294,9 @@ final class ChangingZonesTest {
       await()
           .atMost(LocalCluster.HEALING)
           .until(() -> cluster.zonekeeper("local status").out().contains("zones away at once"));
+
+      assertThat(cluster.zonekeeper("zone add", zone).expect(2).err()).contains("is still served");
+      cluster.zonekeeper("zone remove", "second." + zone).expect(0);
     } finally {
       Files.writeString(file, before);
     }
