@@ -45,7 +45,8 @@ final class Membership {
         t.s.joining.entrySet().stream()
             .filter(member -> member.getValue() && next.contains(member.getKey().name()))
             .count();
-    return lease.inSync().size() + near >= next.required(t.s.settings.minInSync());
+    int required = next.required(t.s.settings.minInSync());
+    return required == t.s.requiredInSync() || lease.inSync().size() + near >= required;
   }
 
   /**
@@ -59,8 +60,10 @@ final class Membership {
             .filter(id -> id.equals(t.s.self) || Followers.isUp(t, id))
             .count();
     Settings wishes = t.s.settings;
-    return !lease.inSyncNames().contains(member)
-        || left >= new PrimarySet(wishes.wantedPrimaries()).required(wishes.minInSync());
+    int required = new PrimarySet(wishes.wantedPrimaries()).required(wishes.minInSync());
+    return lease.inSyncNames().contains(member)
+        ? left >= required
+        : t.s.primaries().size() > required;
   }
 
   /** The lease with that set: in a new epoch, and nobody else is in sync. */

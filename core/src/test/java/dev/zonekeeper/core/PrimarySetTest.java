@@ -77,6 +77,17 @@ class PrimarySetTest {
     assertThat(a.lease().inSync()).containsExactlyInAnyOrder(A, D);
   }
 
+  /** As after a forced failover, when the file has others in the place of the dead. */
+  @Test
+  void theSetDoesNotShrinkBelowTheCopiesThatAreAskedFor() {
+    Play a = Play.leader(A, A);
+    written(a.on(new Event.SettingsChanged(Play.settings(3, "a", "d", "e"))));
+    assertThat(a.required()).isEqualTo(3);
+
+    written(written(a.hears(D)).hears(E));
+    assertThat(a.lease().primaries()).containsExactlyInAnyOrder("a", "d", "e");
+  }
+
   /** Where nobody writes, the lease names a dead member in sync for hours. */
   @Test
   void nobodyGoesWhileTooFewOfTheOthersAreUp() {
