@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,8 +94,10 @@ class ElectTest {
   void who_is_told_to_end_ends_its_program_first_and_the_next_one_leads() throws Exception {
     Replica a = start("a");
     awaitStory("a leads 2");
-    start("b");
+    String http = freeAddress();
+    start("b", "--http", http);
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
+    assertThat(askWhetherItLeads(http)).isEqualTo(503);
 
     Replica.signal(a.shell(), "HUP");
     awaitStory("a reads its configuration");
@@ -98,6 +105,26 @@ class ElectTest {
 
     awaitStory("a ends\nb leads 3");
     assertThat(a.exit(20)).as("the program's exit code").isEqualTo(Optional.of(7));
+    await().atMost(SOON).until(() -> askWhetherItLeads(http) == 200);
+  }
+
+  /** Not on 127.0.0.1, where any connection of another test may take the port meanwhile. */
+  private static String freeAddress() throws IOException {
+    String host = "127.254.18.1";
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(host))) {
+      return host + ":" + socket.getLocalPort();
+    }
+  }
+
+  private static int askWhetherItLeads(String address) throws IOException {
+    URI uri = URI.create("http://" + address + "/readyz/leader");
+    HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    connection.setReadTimeout((int) SOON.toMillis());
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 
   @Test
@@ -308,6 +335,34 @@ class ElectTest {
         .until(() -> Files.notExists(files.resolve("ready")));
     awaitStory("lead 2\nbash told standby");
     assertThat(files.resolve("role")).hasContent("standby");
+  }
+
+  /** As when the shell stood still while orders came. A script gives them here, in Java's place. */
+  @Test
+  void an_order_that_is_read_after_the_end_of_its_term_makes_no_ready_file() throws Exception {
+    Files.writeString(
+        folder.resolve("@orders"),
+        """
+        hear() { while read -r word _; do [ "$word" != "$1" ] || return 0; done; exit 1; }
+        exec >&3
+        never=$((1 << 60))
+        echo "files $PWD"
+        echo "lead 2 $never $never"
+        hear running
+        echo "end 1000"
+        hear ended
+        echo "lead 2 $never $never running"
+        hear here
+        """);
+    String script = Path.of("../scripts/elect").toAbsolutePath().normalize().toString();
+    Process shell = new ProcessBuilder(script, "bash", "orders").directory(folder.toFile()).start();
+    try {
+      assertThat(shell.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(folder.resolve("role")).hasContent("standby");
+      assertThat(folder.resolve("ready")).doesNotExist();
+    } finally {
+      shell.destroyForcibly();
+    }
   }
 
   /** Its exit code is nobody's business: the replica has to hear of its next term. */
