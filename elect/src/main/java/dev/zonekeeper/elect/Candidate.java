@@ -49,6 +49,10 @@ public final class Candidate {
   private final Log log;
   private Optional<Seen> seen = Optional.empty();
   private long highestTerm;
+
+  /** The lease was its own by an attempt without an answer, and the next one got none either. */
+  private boolean getsNoAnswers;
+
   private volatile Optional<Term> term = Optional.empty();
   private volatile String why = "it has not seen the lease yet";
 
@@ -62,6 +66,11 @@ public final class Candidate {
   /** A lease that nobody has had yet. */
   static Lease free(Instant now) {
     return new Lease(Optional.empty(), 1, 1, now, GIVEN_BACK, Set.of(), Optional.empty());
+  }
+
+  /** Whether it says that its holder has given it back; one that is merely vacant does not. */
+  public static boolean isGivenBack(Lease lease) {
+    return lease.holder().isEmpty() && lease.duration().compareTo(GIVEN_BACK) <= 0;
   }
 
   /** What this replica is at the moment. */
@@ -116,17 +125,21 @@ public final class Candidate {
     }
     Duration left = seen.get().at().plus(seen.get().respected()).minus(around.uptime().now());
     if (left.isPositive()) {
-      standBy(
-          now.get()
-              .lease()
-              .holder()
-              .map(holder -> holder + " leads" + patience(now.get().lease().duration()))
-              .orElse(
-                  "nobody has the lease, and who lost it may not know that yet"
-                      + patience(seen.get().respected())));
+      standBy(whyItWaits(now.get().lease()));
       return new Pause(left);
     }
     return take(now.get());
+  }
+
+  private String whyItWaits(Lease lease) {
+    if (getsNoAnswers && lease.isHeldBy(around.identity())) {
+      return "it gets no answer when it takes the lease, and lets others try first";
+    }
+    return lease
+            .holder()
+            .map(holder -> holder + " leads")
+            .orElse("nobody has the lease, and who lost it may not know that yet")
+        + patience(seen.get().respected());
   }
 
   /** Somebody may have written any number there, and then nobody takes over for that long. */
@@ -184,7 +197,10 @@ public final class Candidate {
       seen = seen.map(s -> new Seen(now, s.at(), s.respected()));
     } else if (seen.isEmpty() || !seen.get().lease().version().equals(now.version())) {
       Duration respected = respected(now.lease());
-      if (now.lease().holder().isEmpty() && respected.isPositive()) {
+      boolean edited =
+          seen.filter(s -> s.lease().lease().renewedAt().equals(now.lease().renewedAt()))
+              .isPresent();
+      if ((edited || now.lease().holder().isEmpty()) && respected.isPositive()) {
         respected = atLeastAsBefore(respected);
       }
       seen = Optional.of(new Seen(now, around.uptime().now(), respected));
@@ -194,10 +210,12 @@ public final class Candidate {
 
   /** For how long this state of the lease is respected from now on. */
   private Duration respected(Lease lease) {
+    if (getsNoAnswers && lease.isHeldBy(around.identity())) {
+      // To others each attempt is a sign of life. They need the time to see it, and to wait it out.
+      return timing.lease().plus(timing.retry().multipliedBy(2));
+    }
     // Its own may be that of an attempt whose answer was lost.
-    boolean nobodyElses =
-        lease.isHeldBy(around.identity())
-            || (lease.holder().isEmpty() && lease.duration().compareTo(GIVEN_BACK) <= 0);
+    boolean nobodyElses = lease.isHeldBy(around.identity()) || isGivenBack(lease);
     if (nobodyElses && lease.epoch() >= highestTerm) {
       return Duration.ZERO;
     }
@@ -239,12 +257,14 @@ public final class Candidate {
           log.works();
           log.say("leads, term " + mine.epoch() + "; " + before(sent));
           highestTerm = mine.epoch();
+          getsNoAnswers = false;
           term = Optional.of(new Term(around, new Versioned(mine, taken.now().version()), sent));
         }
         case Conflict faster -> faster.now().ifPresent(this::see);
       }
       return Turn.AGAIN_SOON;
     } catch (IOException e) {
+      getsNoAnswers = now.lease().isHeldBy(around.identity());
       return cannot("the lease is free and cannot be taken: " + Log.why(e));
     }
   }

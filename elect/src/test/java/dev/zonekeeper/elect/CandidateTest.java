@@ -69,4 +69,46 @@ class CandidateTest {
       assertThat(world.running()).as("seed " + seed).hasSize(1);
     }
   }
+
+  @Test
+  void an_edit_of_the_duration_does_not_shorten_the_time_that_the_holder_has() {
+    World world = new World(1, 2);
+    Lease held =
+        new Lease(Optional.of("old"), 5, 1, Instant.EPOCH, LEASE, Set.of(), Optional.empty());
+    world.write(Optional.of(held.withDuration(Duration.ofSeconds(60))));
+    world.run(Duration.ZERO, Duration.ofSeconds(5));
+
+    world.write(Optional.of(held));
+    world.run(Duration.ZERO, Duration.ofSeconds(55));
+    assertThat(world.running()).isEmpty();
+
+    world.run(Duration.ZERO, Duration.ofSeconds(15));
+    assertThat(world.running()).hasSize(1);
+    assertThat(world.said())
+        .anyMatch(line -> line.endsWith("leads, term 6; nothing was heard of old for 60 s"));
+  }
+
+  @Test
+  void who_gets_no_answers_to_its_writes_lets_another_one_lead() {
+    for (int seed = 0; seed < SEEDS / 10; seed++) {
+      World world = new World(seed, 2);
+      world.deafenTheNextTaker();
+      world.run(Duration.ZERO, Duration.ofMinutes(1));
+      assertThat(world.running()).as("seed " + seed).hasSize(1);
+    }
+  }
+
+  @Test
+  void the_leader_stays_however_wall_clocks_are_set() {
+    World world = new World(1, 3);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+    long term = world.term();
+
+    for (int i = 0; i < 20; i++) {
+      world.setClocks();
+      world.run(Duration.ZERO, Duration.ofSeconds(20));
+      assertThat(world.running()).hasSize(1);
+      assertThat(world.term()).isEqualTo(term);
+    }
+  }
 }

@@ -21,11 +21,13 @@ final class World {
 
   private final Random random;
   private final List<Replica> replicas = new ArrayList<>();
+  private final List<String> said = new ArrayList<>();
   private long now = 1_000_000;
   private long version;
   private Optional<Lease> lease = Optional.empty();
   private boolean storeAway;
   private boolean peaceful;
+  private boolean nextTakerIsDeaf;
 
   /** What went wrong: two programs at a time. */
   private Optional<String> wrong = Optional.empty();
@@ -47,6 +49,7 @@ final class World {
     while (now < end) {
       runUntil(now + random.nextInt(8_000));
       mishap();
+      setClocks();
     }
     peaceful = true;
     storeAway = false;
@@ -59,6 +62,21 @@ final class World {
 
   List<Replica> running() {
     return replicas.stream().filter(Replica::runs).toList();
+  }
+
+  /** What the next one to take the lease writes arrives, and no answer ever does. */
+  void deafenTheNextTaker() {
+    nextTakerIsDeaf = true;
+  }
+
+  /** Each wall clock is set anew, up to a day ahead or behind. */
+  void setClocks() {
+    replicas.forEach(one -> one.wallClockOff = random.nextInt(-86_400_000, 86_400_000));
+  }
+
+  /** By all replicas, in their logs. */
+  List<String> said() {
+    return said;
   }
 
   private void mishap() {
@@ -121,6 +139,8 @@ final class World {
     private Candidate candidate;
     private long due = now + random.nextInt(1_000);
     private long awakeAt;
+    private long wallClockOff;
+    private boolean deaf;
     private boolean busy;
     private int lives;
     private boolean endAsked;
@@ -149,8 +169,8 @@ final class World {
               TIMING,
               Duration.ofSeconds(4),
               () -> Duration.ofMillis(now + clockSkew),
-              () -> Instant.ofEpochMilli(now),
-              new Log(line -> {}, () -> Instant.EPOCH)));
+              () -> Instant.ofEpochMilli(now + wallClockOff),
+              new Log(said::add, () -> Instant.EPOCH)));
     }
 
     /** As a container that is killed with all that is in it. */
@@ -249,12 +269,16 @@ final class World {
       CasResult result;
       if (read().map(Versioned::version).equals(expected)) {
         write(Optional.of(next));
+        if (nextTakerIsDeaf && next.holder().isPresent()) {
+          nextTakerIsDeaf = false;
+          deaf = true;
+        }
         result = new Applied(read().orElseThrow());
       } else {
         result = new Conflict(read());
       }
       delay();
-      if (lost) {
+      if (lost || deaf) {
         throw new IOException("its answer does not come back");
       }
       return result;
