@@ -3,16 +3,25 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.cluster.lease.LeaseStore.Applied;
+import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.elect.Log;
 import dev.zonekeeper.elect.Replica;
+import dev.zonekeeper.elect.Timing;
+import dev.zonekeeper.elect.kubernetes.Api;
+import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +128,37 @@ class ElectWithApiTest {
     pods.editLease(
         spec -> spec.toBuilder().withHolderIdentity("").withLeaseDurationSeconds(1).build());
     awaitRoles("standby", "leader");
+  }
+
+  @Test
+  void a_vacant_lease_does_not_pass_for_given_back_when_its_duration_is_edited()
+      throws IOException {
+    Duration second = Duration.ofSeconds(1);
+    Timing timing = new Timing(Duration.ofSeconds(15), Duration.ofSeconds(10), second);
+    Duration longer = Duration.ofSeconds(60);
+    Lease vacant =
+        new Lease(Optional.empty(), 5, 1, Instant.EPOCH, longer, Set.of(), Optional.empty());
+    Log log = new Log(System.err::println, InstantSource.system());
+    try (Api api = pods.api();
+        ApiLease store = new ApiLease(api, "default", "web", timing, log)) {
+      assertThat(store.compareAndSet(Optional.empty(), vacant)).isInstanceOf(Applied.class);
+      awaitDuration(store, longer);
+
+      pods.editLease(spec -> spec.toBuilder().withLeaseDurationSeconds(1).build());
+      awaitDuration(store, timing.lease());
+
+      Optional<String> version = Optional.of(pods.lease().getMetadata().getResourceVersion());
+      assertThat(store.compareAndSet(version, vacant.withDuration(second)))
+          .isInstanceOf(Applied.class);
+      awaitDuration(store, second);
+    }
+  }
+
+  private static void awaitDuration(ApiLease store, Duration expected) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(store.read().map(now -> now.lease().duration())).contains(expected));
   }
 
   @Test

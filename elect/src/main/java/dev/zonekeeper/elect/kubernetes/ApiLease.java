@@ -98,9 +98,9 @@ public final class ApiLease implements LeaseStore {
     spec.put("leaseDurationSeconds", Math.max(1, (lease.duration().toMillis() + 999) / 1000));
     spec.put("leaseTransitions", Math.min(lease.epoch(), Integer.MAX_VALUE));
     spec.put("renewTime", MICROS.format(lease.renewedAt()));
-    if (lease.holder().isEmpty()) {
+    if (Candidate.isGivenBack(lease)) {
       spec.put("acquireTime", MICROS.format(lease.renewedAt()));
-    } else if (lease.revision() == 1) {
+    } else if (lease.holder().isEmpty() || lease.revision() == 1) {
       // Both times are the same in a lease that was given back, and in no other.
       spec.put("acquireTime", MICROS.format(lease.renewedAt().minus(1, ChronoUnit.MICROS)));
     }
@@ -132,6 +132,7 @@ public final class ApiLease implements LeaseStore {
     boolean isAsLeft =
         renewed.isPresent()
             && (holder.isPresent() || renewed.equals(time(spec.get("acquireTime"))));
+    Duration written = Duration.ofSeconds(Math.max(1, spec.get("leaseDurationSeconds").number()));
     Lease lease =
         new Lease(
             holder,
@@ -140,9 +141,7 @@ public final class ApiLease implements LeaseStore {
                 Candidate.term(metadata.get("annotations").get(TERM).number())),
             2, // which change of its term it is, is not kept; only the first matters
             renewed.orElse(Instant.EPOCH),
-            isAsLeft
-                ? Duration.ofSeconds(Math.max(1, spec.get("leaseDurationSeconds").number()))
-                : timing.lease(),
+            isAsLeft || written.compareTo(timing.lease()) > 0 ? written : timing.lease(),
             Set.of(),
             Optional.empty());
     return Optional.of(new Versioned(lease, metadata.get("resourceVersion").text()));
