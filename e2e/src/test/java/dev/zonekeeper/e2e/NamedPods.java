@@ -157,6 +157,21 @@ final class NamedPods implements AutoCloseable {
             new PodBuilder(pod).editMetadata().removeFromLabels("role").endMetadata().build());
   }
 
+  /** Somebody labels a pod whose replica has heard of that term, and is dead. */
+  void labelAsLeader(String name, long term) {
+    client
+        .pods()
+        .inNamespace(NAMESPACE)
+        .withName(name)
+        .edit(pod ->
+            new PodBuilder(pod)
+                .editMetadata()
+                .addToLabels("role", "leader")
+                .addToAnnotations("web.zonekeeper.dev/term", Long.toString(term))
+                .endMetadata()
+                .build());
+  }
+
   String why(String name) {
     Map<String, String> annotations = pod(name).getMetadata().getAnnotations();
     return annotations == null ? "" : annotations.getOrDefault("zonekeeper.dev/why", "");

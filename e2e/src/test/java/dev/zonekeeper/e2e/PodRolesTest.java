@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,11 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** On a real API server. */
 @ExtendWith(ApiServer.Extension.class)
 class PodRolesTest {
+  private static final Duration SOON = Duration.ofSeconds(60);
   private static final Timing TIMING =
       new Timing(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofMillis(200));
 
   private final ApiServer server;
   private final List<AutoCloseable> open = new ArrayList<>();
+  private final List<String> said = new CopyOnWriteArrayList<>();
   @TempDir private Path account;
   private NamedPods pods;
 
@@ -62,7 +65,12 @@ class PodRolesTest {
             "web",
             "role",
             TIMING,
-            new Log(System.err::println, InstantSource.system()));
+            new Log(
+                line -> {
+                  System.err.println(line);
+                  said.add(line);
+                },
+                InstantSource.system()));
     open.add(roles);
     return roles;
   }
@@ -149,6 +157,40 @@ class PodRolesTest {
     await().until(() -> pods.role("a").equals("leader"));
 
     pods.removeRole("a");
-    await().atMost(Duration.ofSeconds(60)).until(() -> pods.role("a").equals("leader"));
+    await().atMost(SOON).until(() -> pods.role("a").equals("leader"));
+  }
+
+  /** Pods are listed by name: when c is put right, the others have been looked at. */
+  @Test
+  void a_second_leader_by_hand_loses_the_label_unless_it_is_of_a_later_term_or_of_no_election()
+      throws IOException {
+    PodRoles a = roles("a");
+    a.leads(2, () -> true);
+    await().atMost(SOON).until(() -> pods.role("a").equals("leader"));
+    pods.create("alien", Map.of("role", "leader"));
+    pods.labelAsLeader("b", 10);
+
+    for (int i = 0; i < 2; i++) {
+      pods.labelAsLeader("c", 2);
+      a.leads(2, () -> true); // it looks now, not in ten seconds
+      await().atMost(SOON).until(() -> pods.role("c").equals("standby"));
+    }
+    assertThat(List.of("a", "alien", "b")).map(pods::role).containsOnly("leader");
+    assertThat(said).filteredOn(line -> line.contains("pod alien has role=leader")).hasSize(1);
+  }
+
+  @Test
+  void who_leads_no_more_takes_the_label_from_nobody() throws IOException {
+    PodRoles a = roles("a");
+    a.leads(2, () -> !pods.role("a").equals("leader"));
+    await().atMost(SOON).until(() -> pods.role("a").equals("leader"));
+    pods.labelAsLeader("b", 2);
+
+    AtomicInteger looks = new AtomicInteger();
+    a.leads(2, () -> looks.incrementAndGet() < 0);
+    await().atMost(SOON).until(() -> looks.get() > 0);
+    a.follows("its time is over");
+    await().atMost(SOON).until(() -> pods.role("a").equals("standby"));
+    assertThat(pods.role("b")).isEqualTo("leader");
   }
 }

@@ -60,6 +60,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private final Thread thread;
   private Optional<String> uid = Optional.empty();
   private boolean wasAway;
+  private boolean warnedOfStranger;
 
   /** Since when the API server answers again, or this began: its pod may have the label still. */
   private Optional<Long> backSince = Optional.of(System.nanoTime());
@@ -214,6 +215,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
     String term = Long.toString(leader.term());
     if (LEADER.equals(pod.get("labels").get(label).text())
         && term.equals(pod.get("annotations").get(termKey).text())) {
+      takeFromOtherLeaders(leader);
       return;
     }
     if (!isOurs(pod) || !pod.get("labels").has(label)) {
@@ -232,6 +234,30 @@ public final class PodRoles implements Announcer, AutoCloseable {
     Json now = api.metadata(pods + "/" + self);
     if (leader.still().getAsBoolean()) {
       patch(now, LEADER, "it leads, term " + term, Optional.of(term));
+    }
+  }
+
+  /** Somebody may have labelled a pod whose own replica is not there to put that right. */
+  private void takeFromOtherLeaders(Leader leader) throws IOException {
+    api.forEachMetadata(
+        pods + "?labelSelector=" + label + "%3D" + LEADER + NOT_ENDED,
+        other -> {
+          if (!isOurs(other)) {
+            warnIfOfNoElection(other);
+          } else if (!other.get("name").text().equals(self)
+              && other.get("annotations").get(termKey).number() <= leader.term()
+              && leader.still().getAsBoolean()) {
+            takeFrom(other, Long.toString(leader.term()));
+          }
+        });
+  }
+
+  private void warnIfOfNoElection(Json pod) {
+    if (!warnedOfStranger && !pod.get("annotations").has(LEASE)) {
+      warnedOfStranger = true;
+      log.say(
+          "pod %s has %s=%s and is in no election; if the Service selects it, remove that label"
+              .formatted(pod.get("name").text(), label, LEADER));
     }
   }
 
