@@ -49,6 +49,9 @@ record Arguments(
         throw new Wrong(option.word + " is there twice");
       }
     }
+    if (at == words.size() - 1) { // as of a variable that is empty: it would lead, and run nothing
+      throw new Wrong("the program is missing after --; for one that runs anyway, leave -- out");
+    }
     return new Arguments(
         options, environment, words.subList(Math.min(at + 1, words.size()), words.size()));
   }

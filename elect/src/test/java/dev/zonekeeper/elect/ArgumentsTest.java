@@ -26,6 +26,9 @@ class ArgumentsTest {
     assertThat(given.get(Option.HTTP)).isEmpty();
     assertThat(given.seconds(Option.RETRY_PERIOD)).isEqualTo(Duration.ofMillis(500));
     assertThat(given.seconds(Option.LEASE_DURATION)).isEqualTo(Duration.ofSeconds(15));
+
+    Arguments byVariable = Arguments.parse(List.of(), Map.of("LEASE_RETRY_PERIOD_SECONDS", "3"));
+    assertThat(byVariable.seconds(Option.RETRY_PERIOD)).isEqualTo(Duration.ofSeconds(3));
   }
 
   @Test
@@ -36,7 +39,6 @@ class ArgumentsTest {
     assertThat(given.get(Option.LEASE)).isEqualTo(Optional.of("a"));
     assertThat(given.command()).containsExactly("program", "--lease", "x", "--", "@y", "");
     assertThat(parse().command()).isEmpty();
-    assertThat(parse("--").command()).isEmpty();
   }
 
   @ParameterizedTest
@@ -49,6 +51,7 @@ class ArgumentsTest {
           --lease -- sleep       | --lease: its value is missing: NAME
           --lease                | --lease: its value is missing: NAME
           --lease=               | --lease: its value is missing: NAME
+          --lease a --           | the program is missing after --; for one that runs anyway, leave -- out
           --lease a sleep 5      | write -- before the program: -- sleep 5
           """)
   void what_is_wrong_is_said(String words, String why) {
