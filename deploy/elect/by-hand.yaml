@@ -68,7 +68,10 @@ spec:
           ports: [{containerPort: 8080}]
           volumeMounts:
             - {name: nginx, mountPath: /etc/nginx/nginx.conf, subPath: nginx.conf}
+      # A native sidecar: it starts before nginx, and ends after it.
+      initContainers:
         - name: elect
+          restartPolicy: Always
           image: registry.example/zonekeeper:0.1.0
           args: [elect, --lease, site, --by-hand, site]
           env:
