@@ -41,10 +41,7 @@ final class Membership {
 
   /** A larger set may need more in sync: who comes in has all data before, or writes would stop. */
   private static boolean hasEnough(Turn t, Lease lease, PrimarySet next) {
-    long near =
-        t.s.joining.entrySet().stream()
-            .filter(member -> member.getValue() && next.contains(member.getKey().name()))
-            .count();
+    long near = t.s.joining.values().stream().filter(covered -> covered).count();
     int required = next.required(t.s.settings.minInSync());
     return required == t.s.requiredInSync() || lease.inSync().size() + near >= required;
   }

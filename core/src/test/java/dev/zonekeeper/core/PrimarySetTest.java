@@ -88,6 +88,16 @@ class PrimarySetTest {
     assertThat(a.lease().primaries()).containsExactlyInAnyOrder("a", "d", "e");
   }
 
+  @Test
+  void twoComeInThatAreBothNeededBesideADeadOne() {
+    Play a = Play.started(A, Play.settings(3, "a", "d", "e"), Memory.NOTHING);
+    a.sees(lease(6).heldBy("a").primaries("a", "b").inSync(A).build());
+    a.writeApplied().on(new Event.Promoted(7)).hears(D).hears(E);
+    a.on(new Event.CaughtUp(D)).on(new Event.Covered(D));
+    a.on(new Event.CaughtUp(E)).on(new Event.Covered(E));
+    assertThat(written(a).lease().inSync()).containsExactlyInAnyOrder(A, D, E);
+  }
+
   /** Where nobody writes, the lease names a dead member in sync for hours. */
   @Test
   void nobodyGoesWhileTooFewOfTheOthersAreUp() {

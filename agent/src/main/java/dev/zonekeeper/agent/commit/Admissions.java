@@ -105,7 +105,7 @@ final class Admissions {
    * nothing of it then.
    */
   private boolean has(ZoneCommitter zone, MemberId member) {
-    if (isNothingYet(zone)) {
+    if (zone.isNothingYet()) {
       return true;
     }
     Optional<ZoneSerial> head = zone.head();
@@ -116,20 +116,12 @@ final class Admissions {
   /** A zone that had not been raised when waiting began is covered by any serial of this epoch. */
   private boolean isCovered(Map.Entry<Name, ZoneSerial> needed, MemberId member) {
     ZoneCommitter zone = zones.get(needed.getKey());
-    if (zone == null || isNothingYet(zone)) {
+    if (zone == null || zone.isNothingYet()) {
       return true;
     }
     if (needed.getValue() == null) {
       needed.setValue(zone.head().orElse(null));
     }
     return needed.getValue() != null && zone.hasConfirmed(member, needed.getValue());
-  }
-
-  /**
-   * Nobody is told of it before a commit of the catalog, which may need the very member that is to
-   * come in. Nor is it served before all hold it that are waited for.
-   */
-  private static boolean isNothingYet(ZoneCommitter zone) {
-    return zone.isBeingMade() && zone.head().isEmpty();
   }
 }

@@ -118,7 +118,7 @@ public final class CommitDesk implements Commits {
     zones.values().forEach(z -> z.open(newEpoch, waitsFor, required));
     zones.values().forEach(z -> z.feed(targets));
     // How the serials of one that is being made are made may not be decided yet.
-    raiseInBackground(zones.values().stream().filter(z -> !z.isBeingMade()).toList());
+    raiseInBackground(zones.values().stream().filter(z -> !z.isNothingYet()).toList());
   }
 
   /** The term is over. */
@@ -448,7 +448,7 @@ public final class CommitDesk implements Commits {
     try {
       ZoneCommitter zone = left.poll();
       while (zone != null && isOpen(forEpoch)) {
-        if (!raise(zone)) {
+        if (zone.equals(zones.get(zone.zone())) && !raise(zone)) {
           left.add(zone);
           Thread.sleep(RAISE_AGAIN);
         }

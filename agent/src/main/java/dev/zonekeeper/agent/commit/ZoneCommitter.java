@@ -52,6 +52,7 @@ final class ZoneCommitter implements ZoneReader.Readers {
 
   private Optional<ZoneSerial> announced = Optional.empty();
   private volatile boolean isBeingMade;
+  private boolean hadHead;
   private boolean draining;
   private int held;
   private long doubtEnds = System.nanoTime();
@@ -97,10 +98,24 @@ final class ZoneCommitter implements ZoneReader.Readers {
     return isBeingMade;
   }
 
+  /**
+   * Whether it is being made, and no member was told of it yet. That takes a commit of the catalog,
+   * which may need a member that is to come in: so none has to hold it for that.
+   */
+  boolean isNothingYet() {
+    lock.lock();
+    try {
+      return isBeingMade && !hadHead && line.head().isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** A term begins, or goes on in a higher epoch. */
   void open(long newEpoch, Set<MemberId> waitsFor, int required) {
     lock.lock();
     try {
+      hadHead |= line.head().isPresent();
       line.begin(newEpoch, waitsFor, required);
       term.begin();
       draining = false;

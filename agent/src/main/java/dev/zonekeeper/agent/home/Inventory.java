@@ -1,12 +1,15 @@
 package dev.zonekeeper.agent.home;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.core.ZoneSerial;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,15 +33,18 @@ public record Inventory(long number, Map<String, ZoneSerial> serials) {
     serials = Map.copyOf(serials);
   }
 
-  /** Reads it. One that is not there, or cannot be read, vouches for nothing: it has number 0. */
-  public static Inventory read(Path file) {
+  /** Reads it. One that is not there, or is damaged, vouches for nothing: it has number 0. */
+  public static Inventory read(Path file) throws IOException {
     try {
       JsonNode json = JSON.readTree(Files.readAllBytes(file));
       Map<String, ZoneSerial> serials = new HashMap<>();
       json.path("serials")
           .forEachEntry((name, serial) -> serials.put(name, new ZoneSerial(serial.asLong())));
       return new Inventory(json.path("number").asLong(), serials);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (NoSuchFileException
+        | JacksonException
+        | CharConversionException
+        | IllegalArgumentException e) {
       LOG.debug("no inventory", e);
       return new Inventory(0, Map.of());
     }

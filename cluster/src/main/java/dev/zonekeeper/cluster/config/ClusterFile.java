@@ -137,7 +137,7 @@ public record ClusterFile(
   public record Grant(Name zone, String rule) {
     /** Checks that the rule is one grant and cannot end the statement it is put in. */
     public Grant {
-      UpdateRule.checked(rule);
+      UpdateRule.wished(rule);
     }
   }
 

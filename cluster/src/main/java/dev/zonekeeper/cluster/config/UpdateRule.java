@@ -19,13 +19,9 @@ public final class UpdateRule {
   /**
    * The rule, if it cannot end the statement that it is written into.
    *
-   * @throws IllegalArgumentException it could, or it has more than 4000 characters
+   * @throws IllegalArgumentException it could
    */
   public static String checked(String rule) {
-    if (rule.length() > LONGEST) {
-      throw new IllegalArgumentException(
-          "rule: expected at most %d characters, found %d".formatted(LONGEST, rule.length()));
-    }
     if (!HARMLESS.matcher(rule).matches()) {
       throw new IllegalArgumentException(
           "rule: expected an update-policy rule such as \"zonesub ANY\", words apart by one space"
@@ -34,5 +30,18 @@ public final class UpdateRule {
               + "\"");
     }
     return rule;
+  }
+
+  /**
+   * The same of one that somebody asks for. What a catalog has already is read however long it is.
+   *
+   * @throws IllegalArgumentException also if it has more than 4000 characters
+   */
+  static String wished(String rule) {
+    if (rule.length() > LONGEST) {
+      throw new IllegalArgumentException(
+          "rule: expected at most %d characters, found %d".formatted(LONGEST, rule.length()));
+    }
+    return checked(rule);
   }
 }

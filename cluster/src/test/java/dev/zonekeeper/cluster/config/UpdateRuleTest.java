@@ -11,15 +11,15 @@ final class UpdateRuleTest {
   @Test
   void a_long_one_is_taken_and_a_huge_one_refused() {
     String rule = "zonesub" + " A".repeat(1_900);
-    assertThat(UpdateRule.checked(rule)).isEqualTo(rule);
+    assertThat(UpdateRule.wished(rule)).isEqualTo(rule);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> UpdateRule.checked(rule.repeat(20)))
+        .isThrownBy(() -> UpdateRule.wished(rule.repeat(20)))
         .withMessageContaining("at most 4000");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " a", "a ", "a  b", "a;", "a\nb", "a //", "a /*", "a #"})
   void what_is_not_plain_words_is_refused(String rule) {
-    assertThatIllegalArgumentException().isThrownBy(() -> UpdateRule.checked(rule));
+    assertThatIllegalArgumentException().isThrownBy(() -> UpdateRule.wished(rule));
   }
 }
