@@ -50,6 +50,11 @@ public final class Candidate {
   private Optional<Seen> seen = Optional.empty();
   private long highestTerm;
 
+  /**
+   * The last term that it has tried to begin; 0 if another one was seen to have it, or a later one.
+   */
+  private long triedTerm;
+
   /** The lease was its own by an attempt without an answer, and the next one got none either. */
   private boolean getsNoAnswers;
 
@@ -152,8 +157,7 @@ public final class Candidate {
   /** The lease may be its own by an attempt whose answer was lost. */
   private void giveBackWhatWasTakenUnknown() {
     try {
-      Optional<Versioned> now =
-          around.store().read().filter(l -> l.lease().isHeldBy(around.identity()));
+      Optional<Versioned> now = around.store().read().filter(l -> isOwn(l.lease()));
       if (now.isPresent()) {
         Lease free = now.get().lease().withHolder(Optional.empty()).withDuration(GIVEN_BACK);
         CasResult _ = around.store().compareAndSet(Optional.of(now.get().version()), free);
@@ -193,6 +197,11 @@ public final class Candidate {
    */
   private void see(Versioned now) {
     if (now.lease().holder().isPresent()
+        && !isOwn(now.lease())
+        && now.lease().epoch() >= triedTerm) {
+      triedTerm = 0;
+    }
+    if (now.lease().holder().isPresent()
         && seen.filter(s -> s.lease().lease().equals(now.lease())).isPresent()) {
       seen = seen.map(s -> new Seen(now, s.at(), s.respected()));
     } else if (seen.isEmpty() || !seen.get().lease().version().equals(now.version())) {
@@ -210,17 +219,22 @@ public final class Candidate {
 
   /** For how long this state of the lease is respected from now on. */
   private Duration respected(Lease lease) {
-    if (getsNoAnswers && lease.isHeldBy(around.identity())) {
-      // To others each attempt is a sign of life. They need the time to see it, and to wait it out.
-      return timing.lease().plus(timing.retry().multipliedBy(2));
-    }
-    // Its own may be that of an attempt whose answer was lost.
-    boolean nobodyElses = lease.isHeldBy(around.identity()) || isGivenBack(lease);
+    boolean nobodyElses = (isOwn(lease) && !getsNoAnswers) || isGivenBack(lease);
     if (nobodyElses && lease.epoch() >= highestTerm) {
       return Duration.ZERO;
     }
     // Somebody may have edited it: what a leader goes by is what the replicas were started with.
-    return lease.duration().compareTo(timing.lease()) > 0 ? lease.duration() : timing.lease();
+    Duration whole =
+        lease.duration().compareTo(timing.lease()) > 0 ? lease.duration() : timing.lease();
+    // To others each of its attempts is a sign of life. They need the time to wait that out first.
+    return getsNoAnswers ? whole.plus(timing.retry().multipliedBy(2)) : whole;
+  }
+
+  /**
+   * By an attempt whose answer may have been lost, and not because somebody wrote its name there.
+   */
+  private boolean isOwn(Lease lease) {
+    return lease.isHeldBy(around.identity()) && lease.epoch() <= triedTerm;
   }
 
   /** Who lost the lease goes by what it wrote there, not by what was put in its place. */
@@ -251,6 +265,7 @@ public final class Candidate {
   private Turn take(Versioned now) {
     Duration sent = around.uptime().now();
     Lease mine = lease(Optional.of(around.identity()), highestTerm + 1);
+    triedTerm = mine.epoch();
     try {
       switch (around.store().compareAndSet(Optional.of(now.version()), mine)) {
         case Applied taken -> {
@@ -264,7 +279,7 @@ public final class Candidate {
       }
       return Turn.AGAIN_SOON;
     } catch (IOException e) {
-      getsNoAnswers = now.lease().isHeldBy(around.identity());
+      getsNoAnswers |= isOwn(now.lease());
       return cannot("the lease is free and cannot be taken: " + Log.why(e));
     }
   }

@@ -111,4 +111,19 @@ class CandidateTest {
       assertThat(world.term()).isEqualTo(term);
     }
   }
+
+  @Test
+  void who_is_written_into_the_lease_by_hand_does_not_begin_at_once() {
+    World world = new World(1, 1);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+    Lease next = world.lease().withEpoch(world.term() + 1);
+    world.write(
+        Optional.of(next.withHolder(Optional.of("other")).withDuration(Duration.ofMinutes(1))));
+    world.run(Duration.ZERO, Duration.ofSeconds(20));
+
+    world.write(Optional.of(next));
+    world.run(Duration.ZERO, Duration.ofSeconds(5));
+
+    assertThat(world.running()).isEmpty();
+  }
 }

@@ -199,6 +199,26 @@ class ElectTest {
     awaitStory("b leads 3");
   }
 
+  @Test
+  void what_a_job_starts_while_it_is_ended_is_ended_with_it() throws Exception {
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9>lock; flock -n 9 || { echo "$NAME found another one" >>trouble; exit 9; }
+        job='trap "/bin/sleep 0.5; /bin/sleep 60" TERM; echo >job; /bin/sleep 600 & wait'
+        [ "$NAME" = b ] || (setsid env -i /bin/bash -c "$job"; echo never) &
+        until [ -e job ]; do sleep 0.05; done
+        echo "$NAME leads $ZONEKEEPER_TERM" >>story
+        sleep 600
+        """);
+    Replica a = start("a", "--stop-within=2");
+    awaitStory("a leads");
+    start("b");
+
+    Replica.signal(a.shell(), "TERM");
+    awaitStory("b leads");
+  }
+
   /** A scheduler that crashes leaves its jobs to nobody. */
   @Test
   void a_job_is_ended_though_its_parent_has_ended_by_itself() throws Exception {

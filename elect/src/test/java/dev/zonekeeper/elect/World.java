@@ -74,6 +74,10 @@ final class World {
     replicas.forEach(one -> one.wallClockOff = random.nextInt(-86_400_000, 86_400_000));
   }
 
+  Lease lease() {
+    return lease.orElseThrow();
+  }
+
   /** By all replicas, in their logs. */
   List<String> said() {
     return said;
