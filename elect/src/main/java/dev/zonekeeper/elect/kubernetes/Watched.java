@@ -106,9 +106,8 @@ final class Watched implements Closeable {
     String query =
         "?watch=true&timeoutSeconds=%d&resourceVersion=%s&%s"
             .formatted(AT_MOST.toSeconds(), from, selector);
-    try (InputStream open = api.watch(collection + query);
+    try (InputStream open = opened(api.watch(collection + query));
         JsonParser events = Json.FACTORY.createParser(open)) {
-      opened(open);
       log.works();
       while (true) {
         Json event = Json.next(events);
@@ -123,9 +122,11 @@ final class Watched implements Closeable {
     }
   }
 
-  private synchronized void opened(InputStream open) {
+  /** Before a parser is made, which waits for the first bytes: there may never be any. */
+  private synchronized InputStream opened(InputStream open) {
     stream = Optional.of(open);
     began = System.nanoTime();
+    return open;
   }
 
   private void take(Optional<Json> object) {
