@@ -23,9 +23,10 @@ arguments() {
   mv "$file.new" "$file"
 }
 
-# An agent lives long, and there are several; a command is short and should start fast.
+# An agent has to be fast in the second in which it begins to lead, with code that it has not run before. The better
+# compiler would take a minute of a processor for that, with slower code meanwhile, and gain a tenth at last.
 agent_arguments() {
-  arguments "$1" cli.Main "$2" -Xms16m -Xss512k -XX:+ExitOnOutOfMemoryError \
+  arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms16m -Xss512k -XX:+ExitOnOutOfMemoryError \
     -Dsun.net.httpserver.maxReqTime=5 -Dsun.net.httpserver.maxRspTime=10 -Djdk.httpserver.maxConnections=500 \
     ${agent_options[@]+"${agent_options[@]}"} "${@:3}"
 }

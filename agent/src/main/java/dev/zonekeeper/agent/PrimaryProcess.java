@@ -194,6 +194,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 updates,
                 toNamed(),
                 parts.local(),
+                desk,
                 (key, zone) -> named.plan().hasRights(key, zone),
                 clientKeys::ring,
                 Clock.systemUTC(),

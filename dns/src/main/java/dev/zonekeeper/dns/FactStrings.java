@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.TXTRecord;
@@ -15,6 +16,7 @@ import org.xbill.DNS.TXTRecord;
  */
 final class FactStrings {
   private static final int MAX_STRING = 255;
+  private static final Pattern KEY = Pattern.compile("[!-~&&[^=]]{0,99}[!-~&&[^=+]]");
 
   private FactStrings() {}
 
@@ -44,7 +46,7 @@ final class FactStrings {
   }
 
   private static void write(ByteArrayOutputStream data, String key, String value) {
-    if (!key.matches("[!-~&&[^=]]{0,99}[!-~&&[^=+]]")) {
+    if (!KEY.matcher(key).matches()) {
       throw new IllegalArgumentException("the key of a fact: " + key);
     }
     byte[] octets = value.getBytes(StandardCharsets.UTF_8);

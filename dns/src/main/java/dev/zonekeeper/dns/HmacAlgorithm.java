@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
@@ -19,6 +20,9 @@ enum HmacAlgorithm {
   SHA384("hmac-sha384", "HmacSHA384", TSIG.HMAC_SHA384),
   SHA512("hmac-sha512", "HmacSHA512", TSIG.HMAC_SHA512);
 
+  private static final Map<String, HmacAlgorithm> BY_NAME =
+      Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(a -> a.bindName, a -> a));
+
   private final String bindName;
   private final String javaName;
 
@@ -33,8 +37,7 @@ enum HmacAlgorithm {
 
   /** The one that BIND's configuration calls so, in any case. */
   static Optional<HmacAlgorithm> called(String bindName) {
-    String lower = bindName.toLowerCase(Locale.ROOT);
-    return Arrays.stream(values()).filter(a -> a.bindName.equals(lower)).findFirst();
+    return Optional.ofNullable(BY_NAME.get(bindName.toLowerCase(Locale.ROOT)));
   }
 
   static String known() {

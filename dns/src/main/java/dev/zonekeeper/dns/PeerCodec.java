@@ -74,7 +74,7 @@ public final class PeerCodec {
               notify(request, request.changes()).or(() -> notify(request, List.of())).orElseThrow();
           case Heartbeat heartbeat -> query(heartbeat);
         };
-    return MessageSigner.ofRequest(keys.get().first().tsig()).sign(bare);
+    return TsigChain.ofRequest(keys.get().first(), CLOCK).sign(bare);
   }
 
   /**
@@ -282,7 +282,8 @@ public final class PeerCodec {
     if (request == null) {
       throw notSigned();
     }
-    return MessageSigner.ofAnswer(key(request.getName()).tsig(), request).sign(answer.toBytes());
+    return TsigChain.ofAnswers(key(request.getName()), CLOCK, request.getSignature())
+        .sign(answer.toBytes());
   }
 
   private static Message parse(byte[] bytes) throws BadPeerMessage {

@@ -1,12 +1,12 @@
 package dev.zonekeeper.dns;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
-import org.xbill.DNS.TSIG;
 
 /** Answers to SOA and IXFR queries of the local named, from what its agent knows. */
 public final class TransferAnswer {
@@ -27,7 +27,7 @@ public final class TransferAnswer {
    * @param records the answer section: an SOA record alone, or {@link Delta#inTransferOrder}
    * @throws IllegalArgumentException a record is too large for any message
    */
-  public static List<byte[]> of(Message query, TSIG key, List<Record> records) {
+  public static List<byte[]> of(Message query, TsigKey key, List<Record> records) {
     List<MessageWriter> messages = new ArrayList<>(List.of(start(query)));
     for (Record record : records) {
       if (!messages.getLast().add(Section.ANSWER, record)) {
@@ -43,7 +43,9 @@ public final class TransferAnswer {
     Stream<byte[]> bare = messages.stream().map(MessageWriter::toBytes);
     return query.getTSIG() == null
         ? bare.toList()
-        : bare.map(MessageSigner.ofAnswer(key, query.getTSIG())::sign).toList();
+        : bare.map(
+                TsigChain.ofAnswers(key, Clock.systemUTC(), query.getTSIG().getSignature())::sign)
+            .toList();
   }
 
   private static MessageWriter start(Message query) {

@@ -156,6 +156,7 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
         READY.clear();
       }
       ready = hmac().mac(secret);
+      ready.update(new byte[0]); // takes in the key
       READY.put(this, ready);
     }
     try {

@@ -85,7 +85,7 @@ class DeltaPropertiesTest {
     Message query = Samples.ixfrQuery(1);
     TransferReader reader = TransferReader.ofIxfr(Samples.ZONE, 1);
     TransferProgress progress = new TransferProgress(query.toWire());
-    List<byte[]> messages = TransferAnswer.of(query, Samples.KEY.tsig(), answer);
+    List<byte[]> messages = TransferAnswer.of(query, Samples.KEY, answer);
 
     for (int i = 0; i < messages.size(); i++) {
       boolean last = i == messages.size() - 1;

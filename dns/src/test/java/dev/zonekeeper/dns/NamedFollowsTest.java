@@ -89,7 +89,7 @@ class NamedFollowsTest {
 
     assertThat(
             TransferAnswer.of(
-                Samples.ixfrQuery(1), Samples.KEY.tsig(), Delta.inTransferOrder(List.of(delta))))
+                Samples.ixfrQuery(1), Samples.KEY, Delta.inTransferOrder(List.of(delta))))
         .hasSizeGreaterThan(2);
     assertThat(named.answers(Samples.name("n4999.example.com."), Type.TXT))
         .containsExactly(added.getLast());
@@ -148,7 +148,7 @@ class NamedFollowsTest {
           case Type.IXFR -> changesFrom(query);
           default -> List.of(head);
         };
-    for (byte[] message : TransferAnswer.of(query, Samples.KEY.tsig(), records)) {
+    for (byte[] message : TransferAnswer.of(query, Samples.KEY, records)) {
       exchange.answer(message);
     }
   }

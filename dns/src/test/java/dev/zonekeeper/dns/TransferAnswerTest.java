@@ -24,7 +24,7 @@ class TransferAnswerTest {
   void an_answer_has_the_querys_id_and_question_and_is_authoritative() throws IOException {
     Message query = Samples.soaQuery();
 
-    Message answer = only(TransferAnswer.of(query, Samples.KEY.tsig(), List.of(Samples.soa(7))));
+    Message answer = only(TransferAnswer.of(query, Samples.KEY, List.of(Samples.soa(7))));
 
     assertThat(answer.getHeader().getID()).isEqualTo(query.getHeader().getID());
     assertThat(answer.getHeader().getFlag(Flags.QR)).isTrue();
@@ -45,7 +45,7 @@ class TransferAnswerTest {
     Delta delta = new Delta(Samples.ZONE, Samples.soa(7), Samples.soa(8), List.of(), added);
 
     List<byte[]> messages =
-        TransferAnswer.of(query, Samples.KEY.tsig(), Delta.inTransferOrder(List.of(delta)));
+        TransferAnswer.of(query, Samples.KEY, Delta.inTransferOrder(List.of(delta)));
 
     assertThat(messages).hasSizeBetween(4, 10).allMatch(m -> m.length <= 65_535);
     TSIG.StreamVerifier verifier = new TSIG.StreamVerifier(Samples.KEY.tsig(), query.getTSIG());
@@ -72,7 +72,7 @@ class TransferAnswerTest {
             Samples.txt("xexample.com.", 60, "not below the zone"),
             Samples.txt("com.", 60, "nor this"));
 
-    Message answer = only(TransferAnswer.of(Samples.ixfrQuery(7), Samples.KEY.tsig(), mixed));
+    Message answer = only(TransferAnswer.of(Samples.ixfrQuery(7), Samples.KEY, mixed));
 
     assertThat(answer.getSection(Section.ANSWER))
         .extracting(Record::toString)
@@ -82,8 +82,7 @@ class TransferAnswerTest {
   @Test
   void owners_are_compressed_against_the_question() {
     byte[] answer =
-        TransferAnswer.of(Samples.soaQuery(), Samples.KEY.tsig(), List.of(Samples.soa(7)))
-            .getFirst();
+        TransferAnswer.of(Samples.soaQuery(), Samples.KEY, List.of(Samples.soa(7))).getFirst();
 
     int question = 12 + 13 + 4;
     assertThat(Arrays.copyOfRange(answer, question, question + 2)).containsExactly(0xC0, 12);
@@ -95,8 +94,7 @@ class TransferAnswerTest {
     query.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
     Message signed = signed(query);
 
-    byte[] bytes =
-        TransferAnswer.of(signed, Samples.KEY.tsig(), List.of(Samples.soa(7))).getFirst();
+    byte[] bytes = TransferAnswer.of(signed, Samples.KEY, List.of(Samples.soa(7))).getFirst();
 
     Message answer = new Message(bytes);
     assertThat(answer.getOPT()).isNotNull();
@@ -108,9 +106,7 @@ class TransferAnswerTest {
     Message query = Samples.query(".", Type.SOA);
     Record soa = Samples.soa(7).withName(Samples.name("."));
 
-    assertThat(
-            only(TransferAnswer.of(query, Samples.KEY.tsig(), List.of(soa)))
-                .getSection(Section.ANSWER))
+    assertThat(only(TransferAnswer.of(query, Samples.KEY, List.of(soa))).getSection(Section.ANSWER))
         .containsExactly(soa);
   }
 

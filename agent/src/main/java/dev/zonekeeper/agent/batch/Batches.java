@@ -1,18 +1,23 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.Commits;
+import dev.zonekeeper.agent.gateway.NotCommittedException;
+import dev.zonekeeper.agent.gateway.Updates;
 import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -22,14 +27,14 @@ import org.xbill.DNS.Name;
 
 /**
  * The way of updates to {@code named}, on which those that wait for the same zone, signed with the
- * same key, become one: {@code named} waits for the disk twice per UPDATE, whatever is in it. Each
- * client gets the answer that it would have got alone.
+ * same key, become one, and are committed as one: {@code named} waits for the disk twice per
+ * UPDATE, whatever is in it. Each client gets the answer that it would have got alone.
  *
  * <p>We verify the signatures ourselves for that. What is not signed with a key that we have, or
  * not as it should be, goes to {@code named} as it is and at once, and so does {@code named}'s
  * answer to it.
  */
-public final class Batches implements Exchanger {
+public final class Batches implements Updates {
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
   private static final int AT_NAMED = 64;
 
@@ -38,26 +43,18 @@ public final class Batches implements Exchanger {
 
   private final Exchanger named;
   private final Exchanger strangers;
-  private final SoaUpdates soaUpdates;
-  private final LargeChanges largeChanges;
+  private final Commits commits;
+  private final Judge judge;
   private final Supplier<KeyRing> keys;
   private final Clock clock;
-  private final Consumer<List<ClientUpdate>> onJudged;
   private final Semaphore places = new Semaphore(AT_NAMED, true);
   private final Semaphore placesOfStrangers = new Semaphore(STRANGERS);
   private final Refusals refusals = new Refusals();
 
-  /** Those with clients in them, and a few whose clients have given up. */
-  private final Map<Name, Queue> queues = new HashMap<>();
+  /** Those with clients in them. */
+  private final Map<Name, Queue> queues = new ConcurrentHashMap<>();
 
-  private static final class Queue {
-    private final ZoneQueue updates;
-    private int clients;
-
-    Queue(ZoneQueue updates) {
-      this.updates = updates;
-    }
-  }
+  private record Queue(ZoneQueue updates, int clients) {}
 
   /**
    * @param named the way to named
@@ -76,6 +73,7 @@ public final class Batches implements Exchanger {
       Exchanger named,
       Exchanger strangers,
       NamedZones zones,
+      Commits commits,
       BiPredicate<Name, Name> hasRights,
       Supplier<KeyRing> keys,
       Clock clock,
@@ -83,70 +81,73 @@ public final class Batches implements Exchanger {
       Consumer<Name> onTooLarge) {
     this.named = named;
     this.strangers = strangers;
-    this.soaUpdates = new SoaUpdates(this::toNamed, zones, clock);
-    this.largeChanges = new LargeChanges(zones, hasRights, new Replies(keys, clock), onTooLarge);
+    this.commits = commits;
+    this.judge =
+        new Judge(
+            this::toNamed,
+            new SoaUpdates(this::toNamed, zones, clock),
+            new LargeChanges(zones, hasRights, new Replies(keys, clock), onTooLarge),
+            refusals,
+            clock,
+            onJudged);
     this.keys = keys;
     this.clock = clock;
-    this.onJudged = onJudged;
   }
 
-  /**
-   * Takes an UPDATE to named.
-   *
-   * @param timeout for the way to named, and again for its answer
-   * @throws NotSentException it has not been applied, and will not be
-   * @throws OutcomeUnknownException it may have been applied
-   */
   @Override
-  public byte[] exchange(byte[] bytes, Duration timeout)
-      throws NotSentException, OutcomeUnknownException, InterruptedException {
+  public byte[] commit(byte[] bytes, Duration timeout, Progress progress)
+      throws NotCommittedException,
+          NotSentException,
+          OutcomeUnknownException,
+          InterruptedException {
     byte[] message = ClientUpdate.withoutTail(bytes);
     Optional<ClientUpdate> update = ClientUpdate.of(message, keys.get(), clock);
     if (update.isEmpty()) {
-      if (Peek.of(message) instanceof Peek.Readable seen && seen.touchesSoa()) {
-        throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
-      }
-      return ofStranger(message, timeout);
+      return ofStranger(message, timeout, progress);
     }
     Name zone = update.get().zone();
     ZoneQueue queue = enter(zone);
     try {
-      return queue.exchange(update.get(), timeout);
+      return queue.commit(new Waiting(update.get(), timeout, progress));
     } finally {
       leave(zone);
     }
   }
 
-  private byte[] ofStranger(byte[] message, Duration timeout)
-      throws NotSentException, OutcomeUnknownException, InterruptedException {
+  private byte[] ofStranger(byte[] message, Duration timeout, Progress progress)
+      throws NotCommittedException,
+          NotSentException,
+          OutcomeUnknownException,
+          InterruptedException {
+    if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
+      throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
+    }
     if (!placesOfStrangers.tryAcquire()) {
       throw new NotSentException("named has enough to do with what no key of ours has signed");
     }
-    try {
-      return strangers.exchange(message, timeout);
+    try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
+      byte[] answer = batch.send(() -> strangers.exchange(message, timeout));
+      batch.commit(JoinedUpdate.isApplied(answer));
+      return answer;
     } finally {
       placesOfStrangers.release();
     }
   }
 
-  private synchronized ZoneQueue enter(Name zone) {
-    Queue queue =
-        queues.computeIfAbsent(
+  private ZoneQueue enter(Name zone) {
+    return queues.compute(
             zone,
-            name ->
-                new Queue(
-                    new ZoneQueue(
-                        name, this::toNamed, soaUpdates, largeChanges, refusals, clock, onJudged)));
-    queue.clients++;
-    return queue.updates;
+            (name, queue) ->
+                queue == null
+                    ? new Queue(new ZoneQueue(name, commits, judge, refusals), 1)
+                    : new Queue(queue.updates, queue.clients + 1))
+        .updates;
   }
 
-  private synchronized void leave(Name zone) {
-    Queue queue = queues.get(zone);
-    queue.clients--;
-    if (queue.clients == 0 && !queue.updates.isBusy()) {
-      queues.remove(zone);
-    }
+  private void leave(Name zone) {
+    queues.computeIfPresent(
+        zone,
+        (name, queue) -> queue.clients == 1 ? null : new Queue(queue.updates, queue.clients - 1));
   }
 
   private byte[] toNamed(byte[] message, Duration timeout)

@@ -9,9 +9,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiPredicate;
@@ -38,8 +36,11 @@ final class LargeChanges {
    */
   static final int MOST_TOGETHER = 10 * MOST;
 
-  /** Of several, so many names are looked at. */
-  private static final int SAMPLE = 20;
+  /**
+   * Of several, so many names are looked at for each {@link #MOST} that they may change. If they do
+   * change that many it is noticed six times out of seven; if twice as many, 49 times out of 50.
+   */
+  private static final int SAMPLE = 2;
 
   /** What a name has, as a rule, at most. */
   private static final int FEW = 10;
@@ -190,19 +191,15 @@ final class LargeChanges {
    * @param updates of different names of one zone, {@link #MOST_TOGETHER} at most
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
-    if (updates.stream().mapToInt(ClientUpdate::mostChanged).sum() <= MOST) {
+    int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
+    if (most <= MOST) {
       return true;
     }
-    Name zone = updates.getFirst().zone();
-    NavigableMap<Double, Name> lots = new TreeMap<>();
-    for (ClientUpdate update : updates) {
-      UpdateExtent.mostOfEach(update.message())
-          .forEach((name, most) ->
-              lots.put(-Math.log(ThreadLocalRandom.current().nextDouble()) / most, name));
-    }
+    int lots = Math.ceilDiv(SAMPLE * most, MOST);
     try {
-      for (Name name : lots.values().stream().limit(SAMPLE).toList()) {
-        Optional<byte[]> answer = allAt(zone, name);
+      for (int i = 0; i < lots; i++) {
+        Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
+        Optional<byte[]> answer = allAt(updates.getFirst().zone(), name);
         if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
           return false;
         }
@@ -211,5 +208,22 @@ final class LargeChanges {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Whose the record is that has this number among all that the updates may change. */
+  private static Name owner(List<ClientUpdate> updates, int number) {
+    int left = number;
+    for (ClientUpdate update : updates) {
+      if (left < update.mostChanged()) {
+        for (var name : UpdateExtent.mostOfEach(update.message()).entrySet()) {
+          left -= name.getValue();
+          if (left < 0) {
+            return name.getKey();
+          }
+        }
+      }
+      left -= update.mostChanged();
+    }
+    throw new IllegalArgumentException("they change fewer records than " + number);
   }
 }

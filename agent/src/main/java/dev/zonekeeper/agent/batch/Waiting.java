@@ -1,39 +1,34 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.NotCommittedException;
+import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * An update that waits for its turn at {@code named}, and then for what comes of it. All but the
- * wait is guarded by the zone's lock.
+ * wait is guarded by the lock of its queue.
  */
 final class Waiting {
 
-  /** What its client is to be told. */
-  @FunctionalInterface
-  interface Outcome {
-    /** Run by the client's own thread: a signature takes time. */
-    byte[] answer() throws NotSentException, OutcomeUnknownException;
-  }
-
   private final ClientUpdate update;
   private final Duration timeout;
-  private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+  private final Progress progress;
+  private final long since = System.nanoTime();
+  private final CompletableFuture<Judge.Verdict> verdict = new CompletableFuture<>();
   private int mostTogether = Integer.MAX_VALUE;
-  private boolean abandoned;
 
   /**
-   * @param timeout how long named may take to answer
+   * @param timeout how long it may wait for its turn, and again for named's answer
    */
-  Waiting(ClientUpdate update, Duration timeout) {
+  Waiting(ClientUpdate update, Duration timeout, Progress progress) {
     this.update = update;
     this.timeout = timeout;
+    this.progress = progress;
   }
 
   ClientUpdate update() {
@@ -42,6 +37,15 @@ final class Waiting {
 
   Duration timeout() {
     return timeout;
+  }
+
+  Progress progress() {
+    return progress;
+  }
+
+  /** Whether it has waited for too long to go to named now. */
+  boolean isLate() {
+    return System.nanoTime() - since > timeout.toNanos();
   }
 
   /** How many may go to named together if this is one of them. */
@@ -54,25 +58,29 @@ final class Waiting {
     mostTogether = together / 2;
   }
 
-  void settle(Outcome known) {
-    outcome.complete(known);
+  void committed(Judge.Verdict named) {
+    verdict.complete(named);
   }
 
-  /** Its client has been told that nobody knows: it must not go to named again. */
-  void abandon() {
-    abandoned = true;
+  void failed(Throwable why) {
+    verdict.completeExceptionally(why);
   }
 
-  boolean isAbandoned() {
-    return abandoned;
-  }
-
-  /** Blocks until it is settled. */
-  Outcome await() throws InterruptedException, TimeoutException {
+  /** Blocks until it is known what its client is to be told. */
+  byte[] await()
+      throws NotCommittedException,
+          NotSentException,
+          OutcomeUnknownException,
+          InterruptedException {
     try {
-      return outcome.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return verdict.get().answers().apply(update);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("an outcome is never completed with an exception", e);
+      switch (e.getCause()) {
+        case NotCommittedException cause -> throw cause;
+        case NotSentException cause -> throw cause;
+        case OutcomeUnknownException cause -> throw cause;
+        default -> throw new OutcomeUnknownException("the update was left on its way", e);
+      }
     }
   }
 }

@@ -350,7 +350,7 @@ public final class CommitDesk implements Commits {
   }
 
   @Override
-  public Applying applying(Name zone, Set<Name> names)
+  public Applying applying(Name zone, Collection<Name> names)
       throws NotCommittedException, InterruptedException {
     failIfHidden(zone);
     ZoneCommitter committer = zones.get(zone);

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.commit;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class Touched {
   }
 
   /** An update that asks about these, or changes them, goes to named. */
-  void add(Set<Name> some) {
+  void add(Collection<Name> some) {
     if (!areTooMany) {
       some.forEach(name -> names.merge(name, 1, Integer::sum));
       if (names.size() > MOST) {
@@ -33,7 +34,7 @@ final class Touched {
   }
 
   /** All that it has changed is committed, or it has changed nothing. */
-  void remove(Set<Name> some) {
+  void remove(Collection<Name> some) {
     some.forEach(name -> names.computeIfPresent(name, (n, times) -> times == 1 ? null : times - 1));
   }
 

@@ -8,6 +8,7 @@ import dev.zonekeeper.core.ZoneCommit;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,13 +29,11 @@ final class ZoneCommitter implements ZoneReader.Readers {
   private static final Duration DOUBT = Duration.ofSeconds(30);
 
   /**
-   * So many updates are at named, or wait to be committed; more are held. With all others that wait
-   * for one zone they are fewer than the messages that the server handles: it has room for other
-   * zones.
+   * With all others that wait for one zone they are fewer than the messages that the server
+   * handles: it has room for other zones.
    */
-  private static final int MOST_UPDATES = 3_000;
-
   private static final int MOST_HELD = 2_000;
+
   private static final int MOST_QUERIES = 1_000;
 
   private final Name zone;
@@ -190,7 +189,7 @@ final class ZoneCommitter implements ZoneReader.Readers {
   }
 
   private boolean mustBeHeld() {
-    return !term.isOver() && (!enoughRespond() || updates.unanswered() >= MOST_UPDATES);
+    return !term.isOver() && !enoughRespond();
   }
 
   private void failIfTooMany(long waiting, int most) throws NotCommittedException {
@@ -200,7 +199,8 @@ final class ZoneCommitter implements ZoneReader.Readers {
   }
 
   /** See {@link Commits#applying}; for the cluster's own updates, too. */
-  Commits.Applying applying(Set<Name> names) throws NotCommittedException, InterruptedException {
+  Commits.Applying applying(Collection<Name> names)
+      throws NotCommittedException, InterruptedException {
     long deadline = System.nanoTime() + desk.settings().waitLimit().toNanos();
     while (true) {
       raise(deadline);
@@ -547,11 +547,11 @@ final class ZoneCommitter implements ZoneReader.Readers {
   /** An update that was taken in a term. */
   private final class Handle implements Commits.Applying {
     private final UpdatesUnderWay.One update;
-    private final Set<Name> names;
+    private final Collection<Name> names;
     private final long takenIn;
     private boolean isAnswered;
 
-    private Handle(UpdatesUnderWay.One update, Set<Name> names, long takenIn) {
+    private Handle(UpdatesUnderWay.One update, Collection<Name> names, long takenIn) {
       this.update = update;
       this.names = names;
       this.takenIn = takenIn;
@@ -596,7 +596,7 @@ final class ZoneCommitter implements ZoneReader.Readers {
         if (updates.areAllAnswered() && showsNothingNew()) {
           touched.clear(); // the names of updates that failed are in it yet
         }
-        if (draining || updates.unanswered() == MOST_UPDATES - 1) {
+        if (draining) {
           term.changed();
         }
       } finally {

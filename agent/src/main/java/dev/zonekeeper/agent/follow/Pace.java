@@ -16,7 +16,7 @@ final class Pace {
 
   private final Semaphore places = new Semaphore(ZONES_AT_A_TIME);
   private final Rests rests =
-      new Rests(Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofMillis(400));
+      new Rests(Duration.ofMillis(10), Duration.ofMillis(120), Duration.ofMillis(400));
 
   private volatile long changedAt = System.nanoTime();
 

@@ -27,7 +27,6 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
-import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Type;
 
 /**
@@ -63,7 +62,7 @@ public final class Upstream implements Handler {
    * @param key that it is signed with, and its answer
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Query(Message message, byte[] bytes, TSIG key) {
+  private record Query(Message message, byte[] bytes, TsigKey key) {
     Name zone() {
       return message.getQuestion().getName();
     }
@@ -112,14 +111,12 @@ public final class Upstream implements Handler {
   public void handle(byte[] bytes, Exchange exchange) throws Exception {
     Message message = new Message(bytes);
     Record question = message.getQuestion();
-    Optional<TSIG> key =
-        Optional.ofNullable(message.getTSIG())
-            .flatMap(tsig -> keys.get().find(tsig.getName()))
-            .map(TsigKey::tsig);
+    Optional<TsigKey> key =
+        Optional.ofNullable(message.getTSIG()).flatMap(tsig -> keys.get().find(tsig.getName()));
     if (question == null
         || message.getHeader().getOpcode() != Opcode.QUERY
         || key.isEmpty()
-        || key.get().verify(message, bytes, null) != Rcode.NOERROR) {
+        || key.get().tsig().verify(message, bytes, null) != Rcode.NOERROR) {
       LOG.debug("not from this member's named: {}", exchange.client());
       return;
     }
@@ -188,7 +185,7 @@ public final class Upstream implements Handler {
     answer.getHeader().setFlag(Flags.QR);
     answer.getHeader().setRcode(Rcode.SERVFAIL);
     answer.addRecord(query.message.getQuestion(), Section.QUESTION);
-    query.key.apply(answer, query.message.getTSIG());
+    query.key.tsig().apply(answer, query.message.getTSIG());
     return answer.toWire();
   }
 

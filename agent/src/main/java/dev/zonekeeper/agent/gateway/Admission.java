@@ -25,7 +25,7 @@ final class Admission implements Crowd {
     }
 
     /** Makes room for the next, before this is closed. */
-    void leave() {
+    synchronized void leave() {
       if (!left) {
         left = true;
         slots.release(places);

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import java.util.Collection;
 import java.util.Set;
 import org.xbill.DNS.Name;
 
@@ -10,8 +11,8 @@ import org.xbill.DNS.Name;
 public interface Commits {
 
   /**
-   * An update on its way through named and its commit. Closed when it is known what its client is
-   * to be told: a leader that hands over waits for that.
+   * An UPDATE, of one client or several, on its way through named and its commit. Closed when it is
+   * known what they are to be told: a leader that hands over waits for that.
    */
   interface Applying extends AutoCloseable {
     @Override
@@ -22,7 +23,7 @@ public interface Commits {
       return true;
     }
 
-    /** It has certainly not been handed to named, and will not be. */
+    /** It has certainly changed nothing, and nobody is told what named has said to it. */
     void withdraw();
 
     /**
@@ -44,8 +45,8 @@ public interface Commits {
   boolean isStatic(Name zone);
 
   /**
-   * Blocks while too few members answer for an update of the zone to be committed, or very many
-   * wait for that. To be called before an update takes a place that those of other zones may want.
+   * Blocks while too few members answer for an update of the zone to be committed. To be called
+   * before an update takes a place that those of other zones may want.
    *
    * @throws NotCommittedException that lasts, or too many wait already
    */
@@ -59,7 +60,8 @@ public interface Commits {
    * @throws NotCommittedException this member stopped leading, or may not take updates for this
    *     zone; the update must not be handed to named
    */
-  Applying applying(Name zone, Set<Name> names) throws NotCommittedException, InterruptedException;
+  Applying applying(Name zone, Collection<Name> names)
+      throws NotCommittedException, InterruptedException;
 
   /**
    * Blocks, for the answer to an ordinary query, until all that named had applied to the zone when

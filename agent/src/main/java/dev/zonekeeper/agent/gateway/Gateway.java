@@ -12,7 +12,6 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
-import dev.zonekeeper.dns.net.Exchanger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,7 +60,7 @@ public final class Gateway {
   /** An update with no more is not large. */
   private static final int FEW_NAMES = 4;
 
-  private static final Set<Name> NONE = Set.of();
+  private static final long[] NONE = {};
 
   /** Large updates that wait for room: they take memory, too. */
   private static final int MOST_WAITING = 128;
@@ -126,9 +125,9 @@ public final class Gateway {
   private final Duration patience;
 
   /**
-   * @param forUpdates the way to this member's named, for updates alone, so that a crowd of queries
-   *     does not stand in their way
-   * @param forQueries other connections to the same named, for queries and transfers
+   * @param forUpdates the way through this member's named, on connections that no crowd of queries
+   *     has
+   * @param forQueries connections to the same named, for queries and transfers
    * @param zones the zones of the cluster, as they are when it is asked
    * @param isFull whether a zone may take no more records now
    * @param hasJustWoken whether updates that come in now may have waited for long
@@ -138,7 +137,7 @@ public final class Gateway {
       Leadership leadership,
       Commits commits,
       Forwarding forwarding,
-      Exchanger forUpdates,
+      Updates forUpdates,
       DnsPool forQueries,
       Replies replies,
       Supplier<Set<Name>> zones,
@@ -314,18 +313,18 @@ public final class Gateway {
     if (hasJustWoken.getAsBoolean()) {
       return Optional.of(MAY_BE_OLD);
     }
-    Set<Name> names = UpdatedNames.in(message);
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
     if (key.isEmpty()) {
-      return Optional.of(updates.take(message, update.name(), names, origin, _ -> {}));
+      return Optional.of(updates.take(message, update.name(), origin, _ -> {}));
     }
     Leadership.View leader = leadership.now();
+    long[] names = UpdatedNames.digests(message);
     return switch (retransmissions.arrived(key.get(), update.tsigKey(), names, leader)) {
       case Retransmissions.First first -> {
         try {
-          Answer answer = updates.take(message, update.name(), names, origin, first::asks);
+          Answer answer = updates.take(message, update.name(), origin, first::asks);
           if (mayHaveChanged(answer)) {
-            first.answered(answer, UpdatedNames.changedBy(message));
+            first.answered(answer, UpdatedNames.digestsOfChanged(message));
           } else if (keyOf(message, update).isPresent()) {
             first.answered(answer, NONE);
           } else {

@@ -6,10 +6,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
@@ -27,8 +27,10 @@ import org.xbill.DNS.Name;
  */
 final class Retransmissions {
 
-  /** What a name takes besides its octets, roughly: itself, and its entries in set and map. */
-  private static final int PER_NAME = 150;
+  /** What a name takes, roughly: its digest, and its entry in a map. */
+  private static final int PER_NAME = 100;
+
+  private static final long[] NONE = {};
 
   /**
    * Of an answer that is kept: a few large updates must not make all others forgotten. With more
@@ -90,44 +92,54 @@ final class Retransmissions {
   /** What is known of a message that came in. */
   sealed interface Arrival {}
 
-  /** It is the first: whoever gets this answers it, exactly once. */
+  /**
+   * It is the first: whoever gets this answers it, exactly once. Tens of thousands are kept, and
+   * Java's collector walks all that each has.
+   */
   final class First implements Arrival {
+
     private final Key key;
 
     /** Who has signed it, if it is signed at all. */
-    private final Optional<Name> signer;
+    private Optional<Name> signer;
 
     private boolean isLarge;
 
     /** Those of a large one are too many to be kept. */
-    private Set<Name> names;
+    private long[] names;
 
     /** Who was asked last, and has given the answer if there is one. */
     private Leadership.View leader;
 
-    private final CompletableFuture<Optional<Answer>> answer = new CompletableFuture<>();
+    /** For those that have come again while it is in flight; null for none. */
+    private CompletableFuture<Optional<Answer>> joined;
+
+    private boolean isDone;
+    private Answer answer;
 
     /** The how manieth answer it was. */
     private long number;
+
+    private long keptUntil;
 
     /** What was known of the same message; that holds again if nothing comes of this one. */
     private First before;
 
     private boolean isForgotten;
 
-    private First(Key key, Optional<Name> signer, Set<Name> names, Leadership.View leader) {
+    private First(Key key, Optional<Name> signer, long[] names, Leadership.View leader) {
       this.key = key;
       this.signer = signer;
       this.names = names;
       this.leader = leader;
-      if (names.size() > MOST_NAMES) {
+      if (names.length > MOST_NAMES) {
         becomeLarge();
       }
     }
 
     private void becomeLarge() {
       isLarge = true;
-      names = Set.of();
+      names = NONE;
     }
 
     /** That leader gets it now. */
@@ -137,7 +149,12 @@ final class Retransmissions {
 
     /** What its names take. */
     private int octets() {
-      return names.stream().mapToInt(name -> PER_NAME + name.length()).sum();
+      return PER_NAME * names.length;
+    }
+
+    /** The same with its answer. */
+    private int bytes() {
+      return octets() + (answer instanceof Answer.Relayed relayed ? relayed.bytes().length : 0);
     }
 
     /**
@@ -146,9 +163,10 @@ final class Retransmissions {
      *
      * @param changed those of its names that it has changed, or may have
      */
-    void answered(Answer made, Set<Name> changed) {
-      keep(this, made, changed);
-      answer.complete(Optional.of(made));
+    void answered(Answer made, long[] changed) {
+      boolean isKept =
+          !(made instanceof Answer.Failed failed) || failed.effect() == Answer.Effect.UNKNOWN;
+      end(this, Optional.of(made), isKept ? Optional.of(changed) : Optional.empty());
     }
 
     /**
@@ -156,15 +174,24 @@ final class Retransmissions {
      * must not make the answers of the others forgotten.
      */
     void told(Answer made) {
-      forget(this);
-      answer.complete(Optional.of(made));
+      end(this, Optional.of(made), Optional.empty());
     }
 
     /** There will be no answer; does nothing once there is one. */
     void abandon() {
-      if (answer.complete(Optional.empty())) {
-        forget(this);
+      if (!isDone) {
+        end(this, Optional.empty(), Optional.empty());
       }
+    }
+
+    private Again again() {
+      if (isDone) {
+        return new Again(CompletableFuture.completedFuture(Optional.of(answer)));
+      }
+      if (joined == null) {
+        joined = new CompletableFuture<>();
+      }
+      return new Again(joined);
     }
   }
 
@@ -197,7 +224,16 @@ final class Retransmissions {
     private long changedBy;
   }
 
-  private record Kept(First first, int octets, int bytes, long until) {}
+  /** What the names of one signer's answers take. */
+  private static final class Share {
+    private final Optional<Name> signer;
+    private int answers;
+    private long octets;
+
+    Share(Optional<Name> signer) {
+      this.signer = signer;
+    }
+  }
 
   private final long keepNanos;
   private final int maxEntries;
@@ -207,15 +243,14 @@ final class Retransmissions {
   private final Map<Key, First> byKey = new HashMap<>();
 
   /** Those of the answers that are kept; without large ones. */
-  private final Map<Name, Mention> mentions = new HashMap<>();
+  private final Map<Long, Mention> mentions = new HashMap<>();
 
   private long answers;
   private long lastChange;
-  private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+  private final ArrayDeque<First> kept = new ArrayDeque<>();
   private long keptBytes;
 
-  /** What the names take, by who has signed. */
-  private final Map<Optional<Name>, Long> octetsOf = new HashMap<>();
+  private final Map<Optional<Name>, Share> shares = new HashMap<>();
 
   /**
    * @param keep how long an answer is kept
@@ -234,21 +269,21 @@ final class Retransmissions {
    * A message came in.
    *
    * @param signer the key that it says it is signed with
-   * @param names those that it asks about or changes
+   * @param names the digests of those that it asks about or changes
    * @param leader who leads now; another member that does remembers the answers to signed messages
    */
   synchronized Arrival arrived(
-      Key key, Optional<Name> signer, Set<Name> names, Leadership.View leader) {
+      Key key, Optional<Name> signer, long[] names, Leadership.View leader) {
     dropOld();
     First known = byKey.get(key);
-    if (known != null && known.answer.isDone()) {
+    if (known != null && known.isDone) {
       if (!known.leader.equals(leader) || isOutdated(known)) {
         return new Outdated();
       }
     }
     boolean knowsBetter = leader instanceof Leadership.There && signer.isPresent();
-    if (known != null && !(knowsBetter && known.answer.isDone())) {
-      return new Again(known.answer);
+    if (known != null && !(knowsBetter && known.isDone)) {
+      return known.again();
     }
     First first = new First(key, signer, names, leader);
     if (known != null) {
@@ -262,8 +297,8 @@ final class Retransmissions {
   private boolean isOutdated(First known) {
     return known.isLarge
         ? lastChange > known.number
-        : known.names.stream()
-            .map(mentions::get)
+        : Arrays.stream(known.names)
+            .mapToObj(mentions::get)
             .anyMatch(mention -> mention != null && mention.changedBy > known.number);
   }
 
@@ -271,38 +306,53 @@ final class Retransmissions {
     return byKey.size();
   }
 
-  private synchronized void keep(First first, Answer made, Set<Name> changed) {
-    if (made instanceof Answer.Failed failed && failed.effect() != Answer.Effect.UNKNOWN) {
+  /**
+   * It is in flight no more.
+   *
+   * @param changed empty if the answer is not to be kept
+   */
+  private synchronized void end(First first, Optional<Answer> made, Optional<long[]> changed) {
+    first.isDone = true;
+    if (changed.isPresent()) {
+      first.answer = made.orElseThrow();
+      keep(first, changed.get());
+    } else {
       forget(first);
-      return;
     }
+    if (first.joined != null) {
+      first.joined.complete(made);
+      first.joined = null;
+    }
+  }
+
+  private void keep(First first, long[] changed) {
+    Share share = shares.computeIfAbsent(first.signer, Share::new);
+    first.signer = share.signer; // one for all
     if (keptBytes > maxBytes / 2
-        && octetsOf.size() > 1
-        && octetsOf.getOrDefault(first.signer, 0L) + first.octets() > maxBytes / SHARE) {
+        && shares.size() > 1
+        && share.octets + first.octets() > maxBytes / SHARE) {
       first.becomeLarge();
     }
     first.number = ++answers;
-    first.names.forEach(name -> mentions.computeIfAbsent(name, n -> new Mention()).answers++);
-    if (!changed.isEmpty()) {
+    for (long name : first.names) {
+      mentions.computeIfAbsent(name, n -> new Mention()).answers++;
+    }
+    for (long name : changed) {
       lastChange = first.number;
-      for (Name name : changed) {
-        Mention mention = mentions.get(name);
-        if (mention != null) {
-          mention.changedBy = first.number;
-        }
+      Mention mention = mentions.get(name);
+      if (mention != null) {
+        mention.changedBy = first.number;
       }
     }
-    int octets = first.octets();
-    int bytes = octets + (made instanceof Answer.Relayed relayed ? relayed.bytes().length : 0);
-    kept.add(new Kept(first, octets, bytes, nanoTime.getAsLong() + keepNanos));
-    keptBytes += bytes;
-    if (octets > 0) {
-      octetsOf.merge(first.signer, (long) octets, Long::sum);
-    }
+    first.keptUntil = nanoTime.getAsLong() + keepNanos;
+    kept.add(first);
+    keptBytes += first.bytes();
+    share.answers++;
+    share.octets += first.octets();
     dropOld();
   }
 
-  private synchronized void forget(First first) {
+  private void forget(First first) {
     first.isForgotten = true;
     boolean wasLast = byKey.remove(first.key, first);
     if (wasLast && first.before != null && !first.before.isForgotten) {
@@ -313,14 +363,16 @@ final class Retransmissions {
   private void dropOld() {
     long now = nanoTime.getAsLong();
     while (!kept.isEmpty()
-        && (kept.size() > maxEntries || keptBytes > maxBytes || kept.peek().until() - now <= 0)) {
-      Kept oldest = kept.poll();
+        && (kept.size() > maxEntries || keptBytes > maxBytes || kept.peek().keptUntil - now <= 0)) {
+      First oldest = kept.poll();
       keptBytes -= oldest.bytes();
-      octetsOf.computeIfPresent(
-          oldest.first().signer,
-          (signer, octets) -> octets == oldest.octets() ? null : octets - oldest.octets());
-      forget(oldest.first());
-      for (Name name : oldest.first().names) {
+      Share share = shares.get(oldest.signer);
+      share.octets -= oldest.octets();
+      if (--share.answers == 0) {
+        shares.remove(oldest.signer);
+      }
+      forget(oldest);
+      for (long name : oldest.names) {
         mentions.computeIfPresent(name, (n, mention) -> --mention.answers == 0 ? null : mention);
       }
     }

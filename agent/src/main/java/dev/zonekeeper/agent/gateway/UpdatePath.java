@@ -3,11 +3,9 @@ package dev.zonekeeper.agent.gateway;
 import dev.zonekeeper.agent.gateway.LeaderRoute.Origin;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.net.DnsPool;
-import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
 
@@ -19,7 +17,7 @@ final class UpdatePath {
 
   private final LeaderRoute route;
   private final Commits commits;
-  private final Exchanger named;
+  private final Updates updates;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final Shares<Name> places;
@@ -27,12 +25,12 @@ final class UpdatePath {
   UpdatePath(
       LeaderRoute route,
       Commits commits,
-      Exchanger named,
+      Updates updates,
       GatewaySettings settings,
       GatewayCounters counters) {
     this.route = route;
     this.commits = commits;
-    this.named = named;
+    this.updates = updates;
     this.settings = settings;
     this.counters = counters;
     this.places =
@@ -44,11 +42,9 @@ final class UpdatePath {
   /**
    * Takes an update to the leader and returns what its client is to be told.
    *
-   * @param names those that it asks about or changes
    * @param asked told which leader gets it; the last one has given the answer
    */
-  Answer take(
-      byte[] message, Name zone, Set<Name> names, Origin origin, Consumer<Leadership.View> asked)
+  Answer take(byte[] message, Name zone, Origin origin, Consumer<Leadership.View> asked)
       throws InterruptedException {
     return route.take(
         origin,
@@ -56,7 +52,7 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(message, zone, names, view);
+            return apply(message, zone, view);
           }
 
           @Override
@@ -68,12 +64,21 @@ final class UpdatePath {
         });
   }
 
-  private Answer apply(byte[] message, Name zone, Set<Name> names, Leadership.Here view)
+  private Answer apply(byte[] message, Name zone, Leadership.Here view)
       throws NotSentException, InterruptedException {
-    Stations.Stopwatch watch = counters.stations().start();
+    Updates.Progress watch = counters.stations().start();
     try {
       commits.awaitMembers(zone);
-      return apply(message, zone, names, watch);
+      try (var place = places.enter(zone, message.length)) {
+        Updates.Progress progress =
+            (station, nanoTime) -> {
+              if (station == Updates.Station.NAMED) {
+                place.leave();
+              }
+              watch.passed(station, nanoTime);
+            };
+        return new Answer.Relayed(updates.commit(message, settings.namedTimeout(), progress));
+      }
     } catch (Admission.QueueFullException e) {
       counters.limits().reached(AtLimit.Limit.UPDATES, () -> "zone " + places.greediest(zone));
       return Answer.notTaken(e.getMessage());
@@ -83,44 +88,6 @@ final class UpdatePath {
       }
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
-      return Answer.unknown(
-          ExtendedError.OTHER, "named did not answer; the update may have been applied");
-    }
-  }
-
-  private Answer apply(byte[] message, Name zone, Set<Name> names, Stations.Stopwatch watch)
-      throws Admission.QueueFullException,
-          NotCommittedException,
-          NotSentException,
-          OutcomeUnknownException,
-          InterruptedException {
-    try (var place = places.enter(zone, message.length);
-        var update = commits.applying(zone, names)) {
-      watch.passed(Stations.Station.QUEUE);
-      byte[] answer;
-      try {
-        answer = named.exchange(message, settings.namedTimeout());
-      } catch (NotSentException e) {
-        update.withdraw();
-        throw e;
-      }
-      place.leave();
-      watch.passed(Stations.Station.NAMED);
-      return settled(answer, update, watch);
-    }
-  }
-
-  /** Refusals wait as well: what a client learns must survive a failover. */
-  private static Answer settled(byte[] answer, Commits.Applying update, Stations.Stopwatch watch)
-      throws InterruptedException {
-    try {
-      watch.passedAt(Stations.Station.READ, update.settle());
-      watch.passed(Stations.Station.CONFIRM);
-      Answer.Relayed relayed = new Answer.Relayed(answer);
-      return update.isOurs() || !relayed.isNoError()
-          ? relayed
-          : Answer.unknown(ExtendedError.OTHER, "the cluster does not serve this zone now");
-    } catch (NotCommittedException e) {
       return Answer.unknown(ExtendedError.OTHER, e.getMessage());
     }
   }

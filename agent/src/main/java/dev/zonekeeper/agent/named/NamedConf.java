@@ -188,11 +188,13 @@ public final class NamedConf {
 
   /**
    * Where only the agent connects, its connections may be idle as long as BIND allows: 120 s
-   * instead of 30 s. And loopback does not come and go.
+   * instead of 30 s. What a batch has changed is read in one message. And loopback does not come
+   * and go.
    */
   private static final String AGENT_ONLY_OPTIONS =
       """
         tcp-idle-timeout 1200;
+        transfer-message-size 65535;
         automatic-interface-scan no;
         interface-interval 0;
       """;

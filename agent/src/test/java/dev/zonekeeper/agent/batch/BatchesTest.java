@@ -1,8 +1,12 @@
 package dev.zonekeeper.agent.batch;
 
+import static dev.zonekeeper.agent.batch.Updates.UNSEEN;
+import static dev.zonekeeper.agent.batch.Updates.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.gateway.FakeCommits;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -29,6 +33,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
 
+@SuppressWarnings("FutureReturnValueIgnored") // of clients that only have to be there
 class BatchesTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 
@@ -40,6 +45,7 @@ class BatchesTest {
         sent.add(message);
         return named.exchange(message, timeout);
       });
+  private final FakeCommits commits = new FakeCommits();
   private final Soa soa = new Soa();
   private final List<Name> tooLarge = new ArrayList<>();
   private final Batches batches =
@@ -47,6 +53,7 @@ class BatchesTest {
           gate,
           gate,
           soa,
+          commits,
           (key, zone) -> hasRights,
           () -> Updates.RING,
           Clock.systemUTC(),
@@ -59,7 +66,7 @@ class BatchesTest {
     byte[] answer = {1, 2, 3, 0, 5};
     named = (message, timeout) -> answer;
 
-    assertThat(batches.exchange(update, LONG)).isSameAs(answer);
+    assertThat(batches.commit(update, LONG, UNSEEN)).isSameAs(answer);
     assertThat(sent).containsExactly(update);
   }
 
@@ -86,7 +93,7 @@ class BatchesTest {
     named = this::asNamed;
     byte[] update = Updates.settingSoa(Soa.of("ns2", 2_026_121_800));
 
-    byte[] answer = batches.exchange(update, LONG);
+    byte[] answer = batches.commit(update, LONG, UNSEEN);
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
     assertThat(
@@ -101,7 +108,7 @@ class BatchesTest {
     update.add(Soa.of("ns2", 2_026_121_800));
     update.getHeader().setFlag(Flags.RD);
 
-    batches.exchange(Updates.signed(update), LONG);
+    batches.commit(Updates.signed(update), LONG, UNSEEN);
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
   }
@@ -113,7 +120,7 @@ class BatchesTest {
     byte[] update = Updates.settingSoa(Soa.of("ns2", 1));
     update[0]++;
 
-    assertThat(batches.exchange(update, LONG)).startsWith(update[0], update[1]);
+    assertThat(batches.commit(update, LONG, UNSEEN)).startsWith(update[0], update[1]);
   }
 
   /** named says nothing when it passes over an SOA record because of its serial. */
@@ -124,7 +131,7 @@ class BatchesTest {
           soa.raiseTo(131_072);
           return asNamed(message, timeout);
         };
-    batches.exchange(Updates.settingSoa(Soa.of("ns2", 1)), LONG);
+    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 131_073));
   }
 
@@ -135,11 +142,12 @@ class BatchesTest {
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     byte[] update = Updates.deleting(names);
     soa.has(texts(99, names));
-    assertThat(new Message(batches.exchange(update, LONG)).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(new Message(batches.commit(update, LONG, UNSEEN)).getRcode())
+        .isEqualTo(Rcode.NOERROR);
     sent.clear();
 
     soa.has(texts(100, names));
-    byte[] answer = batches.exchange(update, LONG);
+    byte[] answer = batches.commit(update, LONG, UNSEEN);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(
@@ -154,9 +162,13 @@ class BatchesTest {
   void an_update_that_gives_a_name_too_many_types_is_refused() throws Exception {
     soa.has(Updates.ofTypes("h", 65_001, 60));
 
-    assertThat(new Message(batches.exchange(Updates.addingTypes("h", 65_101, 15), LONG)).getRcode())
+    assertThat(
+            new Message(batches.commit(Updates.addingTypes("h", 65_101, 15), LONG, UNSEEN))
+                .getRcode())
         .isEqualTo(Rcode.NOERROR);
-    assertThat(new Message(batches.exchange(Updates.addingTypes("h", 65_101, 16), LONG)).getRcode())
+    assertThat(
+            new Message(batches.commit(Updates.addingTypes("h", 65_101, 16), LONG, UNSEEN))
+                .getRcode())
         .isEqualTo(Rcode.REFUSED);
   }
 
@@ -167,7 +179,7 @@ class BatchesTest {
     soa.has(texts(100, names));
     soa.isHidden();
 
-    byte[] answer = batches.exchange(Updates.deleting(names), LONG);
+    byte[] answer = batches.commit(Updates.deleting(names), LONG, UNSEEN);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
   }
@@ -178,7 +190,7 @@ class BatchesTest {
     soa.has(Updates.ofTypes("h", 65_001, 60));
     byte[] update = Updates.addingTypes("h", 65_101, 16);
 
-    byte[] answer = batches.exchange(Arrays.copyOf(update, update.length + 1), LONG);
+    byte[] answer = batches.commit(Arrays.copyOf(update, update.length + 1), LONG, UNSEEN);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
   }
@@ -191,7 +203,7 @@ class BatchesTest {
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     soa.has(texts(100, names));
 
-    batches.exchange(Updates.deleting(names), LONG);
+    batches.commit(Updates.deleting(names), LONG, UNSEEN);
 
     assertThat(sent).hasSize(1);
     assertThat(tooLarge).isEmpty();
@@ -204,7 +216,7 @@ class BatchesTest {
     soa.isGone();
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
 
-    byte[] answer = batches.exchange(Updates.deleting(names), LONG);
+    byte[] answer = batches.commit(Updates.deleting(names), LONG, UNSEEN);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.NOTAUTH);
   }
@@ -318,11 +330,59 @@ class BatchesTest {
     gate.hold(held);
     FutureTask<byte[]> slow = start(held);
 
-    batches.exchange(Updates.ofAnotherZone(), LONG);
+    batches.commit(Updates.ofAnotherZone(), LONG, UNSEEN);
 
     assertThat(slow).isNotDone();
     gate.open();
     slow.get();
+  }
+
+  @Test
+  void a_batch_is_committed_once_and_nobody_of_it_is_answered_before() throws Exception {
+    commits.hold();
+    List<FutureTask<byte[]>> answers =
+        atOnce(List.of(Updates.adding("first"), Updates.adding("a"), Updates.adding("b")));
+    await().until(() -> commits.waiting() == 2);
+
+    assertThat(answers).noneMatch(FutureTask::isDone);
+    commits.fail("another member has taken over");
+
+    for (FutureTask<byte[]> answer : answers) {
+      assertThatThrownBy(answer::get).hasCauseInstanceOf(OutcomeUnknownException.class);
+    }
+    assertThat(commits.applied(NamedFixture.ZONE)).isEqualTo(2);
+  }
+
+  @Test
+  void the_next_batch_goes_when_as_many_wait_as_are_being_confirmed() throws Exception {
+    commits.hold();
+    atOnce(List.of(Updates.adding("first"), Updates.adding("a"), Updates.adding("b")));
+    await().until(() -> commits.waiting() == 2);
+
+    start(Updates.adding("c"));
+    start(Updates.adding("d"));
+    start(Updates.adding("e"));
+    await().until(() -> commits.waiting() == 3);
+    FutureTask<byte[]> last = start(Updates.adding("f"));
+
+    assertThat(sent)
+        .extracting(m -> read(m).getSection(Section.UPDATE).size())
+        .containsExactly(1, 2, 3);
+    commits.release();
+    assertThat(new Message(last.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void who_has_waited_for_too_long_does_not_go_any_more() throws Exception {
+    byte[] first = Updates.adding("first");
+    gate.hold(first);
+    start(first);
+    FutureTask<byte[]> late = start(Updates.adding("late"), Duration.ZERO);
+
+    gate.open();
+
+    assertThatThrownBy(late::get).hasCauseInstanceOf(NotSentException.class);
+    assertThat(sent).containsExactly(first);
   }
 
   /** All wait when the first gets to named. */
@@ -334,9 +394,13 @@ class BatchesTest {
   }
 
   private FutureTask<byte[]> start(byte[] update) {
-    FutureTask<byte[]> task = new FutureTask<>(() -> batches.exchange(update, LONG));
+    return start(update, LONG);
+  }
+
+  private FutureTask<byte[]> start(byte[] update, Duration timeout) {
+    FutureTask<byte[]> task = new FutureTask<>(() -> batches.commit(update, timeout, UNSEEN));
     Thread client = Thread.ofVirtual().start(task);
-    while (client.getState() != Thread.State.TIMED_WAITING && !task.isDone()) {
+    while (!WAITS.contains(client.getState()) && !task.isDone()) {
       Thread.onSpinWait();
     }
     return task;

@@ -125,7 +125,7 @@ class CompanyTest {
   }
 
   private Waiting waits(byte[] message) {
-    Waiting one = new Waiting(Updates.read(message), Duration.ofSeconds(1));
+    Waiting one = new Waiting(Updates.read(message), Duration.ofSeconds(1), (station, at) -> {});
     line.add(one);
     return one;
   }

@@ -1,7 +1,10 @@
 package dev.zonekeeper.agent.batch;
 
+import static dev.zonekeeper.agent.batch.Updates.UNSEEN;
+import static dev.zonekeeper.agent.batch.Updates.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.agent.gateway.FakeCommits;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedSettings;
@@ -142,6 +145,7 @@ final class Comparison implements AutoCloseable {
             gate,
             gate,
             Soa.NONE,
+            new FakeCommits(),
             (key, zone) -> true,
             () -> RING,
             Clock.systemUTC(),
@@ -150,10 +154,10 @@ final class Comparison implements AutoCloseable {
     gate.hold(messages.getFirst());
     List<FutureTask<byte[]>> asked = new ArrayList<>();
     for (byte[] message : messages) {
-      FutureTask<byte[]> task = new FutureTask<>(() -> batches.exchange(message, TIMEOUT));
+      FutureTask<byte[]> task = new FutureTask<>(() -> batches.commit(message, TIMEOUT, UNSEEN));
       Thread client = Thread.ofVirtual().start(task);
       asked.add(task);
-      while (client.getState() != Thread.State.TIMED_WAITING && !task.isDone()) {
+      while (!WAITS.contains(client.getState()) && !task.isDone()) {
         Thread.onSpinWait();
       }
     }

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
@@ -7,6 +8,7 @@ import dev.zonekeeper.dns.TsigKey;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -18,6 +20,12 @@ import org.xbill.DNS.Update;
 
 /** Signed updates of the zone example.com. */
 final class Updates {
+
+  static final Progress UNSEEN = (station, nanoTime) -> {};
+
+  /** A client's thread is in one of these when its update has got as far as it can. */
+  static final Set<Thread.State> WAITS = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+
   static final TsigKey KEY = TsigKey.generate("user", new SecureRandom());
   static final KeyRing RING = KeyRing.of(List.of(KEY));
 

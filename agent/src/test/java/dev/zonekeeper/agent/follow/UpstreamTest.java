@@ -109,7 +109,7 @@ class UpstreamTest {
   }
 
   private void leads(byte[] bytes, Exchange exchange) throws IOException {
-    for (byte[] message : TransferAnswer.of(new Message(bytes), KEY, transfer)) {
+    for (byte[] message : TransferAnswer.of(new Message(bytes), CLUSTER, transfer)) {
       exchange.answer(message);
     }
   }

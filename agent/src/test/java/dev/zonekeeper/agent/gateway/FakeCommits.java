@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.Name;
 
 /** Commits that happen when the test says so; at first they happen at once. */
-final class FakeCommits implements Commits {
+public final class FakeCommits implements Commits {
 
   private boolean held;
   private Optional<String> failure = Optional.empty();
@@ -21,18 +22,18 @@ final class FakeCommits implements Commits {
   private volatile boolean knowsZones = true;
 
   /** From now on nothing is committed. */
-  synchronized void hold() {
+  public synchronized void hold() {
     held = true;
   }
 
   /** All is committed. */
-  synchronized void release() {
+  public synchronized void release() {
     held = false;
     notifyAll();
   }
 
   /** What waits, and what comes, will not be committed. */
-  synchronized void fail(String why) {
+  public synchronized void fail(String why) {
     failure = Optional.of(why);
     notifyAll();
   }
@@ -57,7 +58,7 @@ final class FakeCommits implements Commits {
     return staticZone.filter(zone::equals).isPresent();
   }
 
-  synchronized int waiting() {
+  public synchronized int waiting() {
     return waiting;
   }
 
@@ -66,7 +67,7 @@ final class FakeCommits implements Commits {
     return atNamed.get();
   }
 
-  int applied(Name zone) {
+  public int applied(Name zone) {
     return applied.getOrDefault(zone, 0);
   }
 
@@ -78,7 +79,8 @@ final class FakeCommits implements Commits {
   public void awaitMembers(Name zone) {}
 
   @Override
-  public synchronized Applying applying(Name zone, Set<Name> names) throws NotCommittedException {
+  public synchronized Applying applying(Name zone, Collection<Name> names)
+      throws NotCommittedException {
     if (refusal.isPresent()) {
       throw new NotCommittedException(refusal.get());
     }

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.agent.batch.Batches;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -9,6 +10,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.ServerLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,7 @@ final class Member implements AutoCloseable {
             leadership,
             commits,
             this::to,
-            opened(named.pool()),
+            oneByOne(opened(named.pool())),
             opened(named.pool()),
             new Replies(keys),
             () -> Set.of(Wire.ZONE),
@@ -68,6 +70,20 @@ final class Member implements AutoCloseable {
             Wire.LOOPBACK, Set.of(Transport.TCP), ServerLimits.DEFAULT, gateway::handleFromNamed);
     counters.watch(clients, "gateway");
     counters.watch(peers, "peer");
+  }
+
+  /** They know no key: each update goes as it is, and at once. */
+  private Updates oneByOne(DnsPool toNamed) {
+    return new Batches(
+        toNamed,
+        toNamed,
+        null,
+        commits,
+        (key, zone) -> true,
+        () -> KeyRing.of(List.of()),
+        Clock.systemUTC(),
+        judged -> {},
+        zone -> {});
   }
 
   /** Makes another member known to this one. */

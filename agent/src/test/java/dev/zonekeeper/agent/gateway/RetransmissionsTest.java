@@ -6,6 +6,7 @@ import dev.zonekeeper.agent.gateway.Retransmissions.Again;
 import dev.zonekeeper.agent.gateway.Retransmissions.First;
 import dev.zonekeeper.agent.gateway.Retransmissions.Outdated;
 import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Update;
 
 class RetransmissionsTest {
 
@@ -33,7 +35,7 @@ class RetransmissionsTest {
 
   @Test
   void anAnswerIsGivenAgainForTenSecondsAndNotLonger() throws Exception {
-    first(1).answered(DONE, Set.of());
+    first(1).answered(DONE, digests(Set.of()));
 
     now.addAndGet(Duration.ofMillis(9999).toNanos());
     assertThat(again(1).answer()).contains(DONE);
@@ -48,7 +50,7 @@ class RetransmissionsTest {
 
     now.addAndGet(Duration.ofHours(1).toNanos());
     Again again = again(1);
-    first.answered(DONE, Set.of());
+    first.answered(DONE, digests(Set.of()));
 
     assertThat(again.answer()).contains(DONE);
   }
@@ -57,9 +59,9 @@ class RetransmissionsTest {
   void anOutcomeThatIsUnknownIsRememberedButNotAnAnswerBecauseOfWhichNothingHappened()
       throws Exception {
     Answer unknown = Answer.unknown(ExtendedError.OTHER, "?");
-    first(1).answered(unknown, Set.of());
-    first(2).answered(Answer.notTaken("full"), Set.of());
-    first(3).answered(Answer.notLeader("nobody"), Set.of());
+    first(1).answered(unknown, digests(Set.of()));
+    first(2).answered(Answer.notTaken("full"), digests(Set.of()));
+    first(3).answered(Answer.notLeader("nobody"), digests(Set.of()));
 
     assertThat(again(1).answer()).contains(unknown);
     first(2);
@@ -72,7 +74,7 @@ class RetransmissionsTest {
     Again again = again(1);
 
     Answer full = Answer.notTaken("full");
-    first.answered(full, Set.of());
+    first.answered(full, digests(Set.of()));
 
     assertThat(again.answer()).contains(full);
   }
@@ -92,7 +94,7 @@ class RetransmissionsTest {
   void toAbandonWhatIsAnsweredChangesNothing() throws Exception {
     First first = first(1);
 
-    first.answered(DONE, Set.of());
+    first.answered(DONE, digests(Set.of()));
     first.abandon();
 
     assertThat(again(1).answer()).contains(DONE);
@@ -101,14 +103,14 @@ class RetransmissionsTest {
   @Test
   void theNumberAndTheBytesOfAnswersAreBoundedAndTheOldestGoFirst() throws Exception {
     for (int i = 0; i < 1000; i++) {
-      first(i).answered(DONE, Set.of());
+      first(i).answered(DONE, digests(Set.of()));
     }
     assertThat(retransmissions.size()).isEqualTo(20); // of 1000 bytes each
     assertThat(again(999).answer()).contains(DONE);
     first(0);
 
     for (int i = 2000; i < 3000; i++) {
-      first(i).answered(new Answer.Relayed(new byte[0]), Set.of());
+      first(i).answered(new Answer.Relayed(new byte[0]), digests(Set.of()));
     }
     assertThat(retransmissions.size()).isEqualTo(101); // and the one that is in flight
   }
@@ -135,11 +137,11 @@ class RetransmissionsTest {
   /** It may be a copy that was late: once more applied it would undo what came between. */
   @Test
   void whatIsSentAgainAfterAnotherUpdateHasChangedOneOfItsNamesIsOutdated() {
-    first(ADDED, WWW).answered(DONE, Set.of(WWW));
-    first(OTHER, FTP).answered(DONE, Set.of(FTP));
+    first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
+    first(OTHER, FTP).answered(DONE, digests(Set.of(FTP)));
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Again.class);
 
-    first(new Retransmissions.Key(3, 0), WWW).answered(DONE, Set.of(WWW));
+    first(new Retransmissions.Key(3, 0), WWW).answered(DONE, digests(Set.of(WWW)));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
   }
@@ -147,9 +149,9 @@ class RetransmissionsTest {
   /** Two clients claim a name: the one who has it, and whose answer was lost, must learn it. */
   @Test
   void whatAnotherUpdateHasMerelyAskedAboutIsNotOutdated() {
-    first(ADDED, WWW).answered(DONE, Set.of(WWW));
+    first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
 
-    first(OTHER, WWW).answered(DONE, Set.of());
+    first(OTHER, WWW).answered(DONE, digests(Set.of()));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Again.class);
   }
@@ -161,24 +163,25 @@ class RetransmissionsTest {
             .mapToObj(i -> Name.fromConstantString("a" + i + ".example.com."))
             .collect(Collectors.toSet());
     many.add(WWW);
-    first(ADDED, WWW).answered(DONE, Set.of(WWW));
-    first(OTHER, FTP).answered(DONE, Set.of(FTP));
+    first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
+    first(OTHER, FTP).answered(DONE, digests(Set.of(FTP)));
     Retransmissions.Key large = new Retransmissions.Key(3, 0);
-    ((First) retransmissions.arrived(large, Optional.empty(), many, SELF)).answered(DONE, many);
+    ((First) retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
+        .answered(DONE, digests(many));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
     assertThat(arrives(OTHER, FTP)).isInstanceOf(Again.class);
-    assertThat(retransmissions.arrived(large, Optional.empty(), many, SELF))
+    assertThat(retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
         .isInstanceOf(Again.class);
-    first(new Retransmissions.Key(4, 0), FTP).answered(DONE, Set.of(FTP));
-    assertThat(retransmissions.arrived(large, Optional.empty(), many, SELF))
+    first(new Retransmissions.Key(4, 0), FTP).answered(DONE, digests(Set.of(FTP)));
+    assertThat(retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
         .isInstanceOf(Outdated.class);
   }
 
   @Test
   void whoAsksAboutManyNamesDoesNotMakeTheAnswersOfOthersForgotten() {
     Answer small = new Answer.Relayed(new byte[10]);
-    first(ADDED, WWW).answered(small, Set.of(WWW));
+    first(ADDED, WWW).answered(small, digests(Set.of(WWW)));
     Optional<Name> greedy = Optional.of(Name.fromConstantString("greedy."));
     for (int i = 0; i < 60; i++) {
       String update = ".u" + i + ".example.com.";
@@ -187,7 +190,8 @@ class RetransmissionsTest {
               .mapToObj(n -> Name.fromConstantString("n" + n + update))
               .collect(Collectors.toSet());
       Retransmissions.Key key = new Retransmissions.Key(10 + i, 0);
-      ((First) retransmissions.arrived(key, greedy, names, SELF)).answered(small, Set.of());
+      ((First) retransmissions.arrived(key, greedy, digests(names), SELF))
+          .answered(small, digests(Set.of()));
     }
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Again.class);
@@ -202,14 +206,14 @@ class RetransmissionsTest {
     first.asks(leader);
     assertThat(arrives(next)).as("while it is in flight").isInstanceOf(Again.class);
 
-    first.answered(DONE, Set.of());
+    first.answered(DONE, digests(Set.of()));
 
     assertThat(arrives(next)).isInstanceOf(Outdated.class);
     assertThat(arrives(leader)).isInstanceOf(First.class);
   }
 
   private Retransmissions.Arrival arrives(Leadership.View leader) {
-    return retransmissions.arrived(ADDED, Optional.of(FTP), Set.of(WWW), leader);
+    return retransmissions.arrived(ADDED, Optional.of(FTP), digests(Set.of(WWW)), leader);
   }
 
   private First first(Retransmissions.Key key, Name name) {
@@ -217,19 +221,25 @@ class RetransmissionsTest {
   }
 
   private Retransmissions.Arrival arrives(Retransmissions.Key key, Name name) {
-    return retransmissions.arrived(key, Optional.empty(), Set.of(name), SELF);
+    return retransmissions.arrived(key, Optional.empty(), digests(Set.of(name)), SELF);
   }
 
   private First first(int number) {
     return (First)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), Optional.empty(), Set.of(), SELF);
+            new Retransmissions.Key(number, 0), Optional.empty(), digests(Set.of()), SELF);
   }
 
   private Again again(int number) {
     return (Again)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), Optional.empty(), Set.of(), SELF);
+            new Retransmissions.Key(number, 0), Optional.empty(), digests(Set.of()), SELF);
+  }
+
+  private static long[] digests(Set<Name> names) {
+    Update update = new Update(Name.fromConstantString("example.com."));
+    names.forEach(update::delete);
+    return UpdatedNames.digests(update.toWire());
   }
 
   private static ClientAddress client(int lastByte, int port) throws Exception {

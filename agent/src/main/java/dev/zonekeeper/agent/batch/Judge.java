@@ -1,0 +1,106 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.JoinedUpdate;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Has {@code named} judge the updates of a {@link Company}, and knows what each is to be told. */
+final class Judge {
+
+  /**
+   * What named has said.
+   *
+   * @param isApplied whether it is NOERROR
+   * @param answers that to each update; run by the client's own thread, as a signature takes time
+   */
+  record Verdict(boolean isApplied, Function<ClientUpdate, byte[]> answers) {
+
+    static Verdict of(byte[] answer) {
+      return new Verdict(JoinedUpdate.isApplied(answer), _ -> answer);
+    }
+  }
+
+  private final Exchanger named;
+  private final SoaUpdates soaUpdates;
+  private final LargeChanges largeChanges;
+  private final Refusals refusals;
+  private final Clock clock;
+  private final Consumer<List<ClientUpdate>> onJudged;
+
+  /**
+   * @param onJudged told of what named has taken, or refused, as one
+   */
+  Judge(
+      Exchanger named,
+      SoaUpdates soaUpdates,
+      LargeChanges largeChanges,
+      Refusals refusals,
+      Clock clock,
+      Consumer<List<ClientUpdate>> onJudged) {
+    this.named = named;
+    this.soaUpdates = soaUpdates;
+    this.largeChanges = largeChanges;
+    this.refusals = refusals;
+    this.clock = clock;
+    this.onJudged = onJudged;
+  }
+
+  /**
+   * To be asked when no other update of the zone is at named.
+   *
+   * @return empty: nothing has happened, and they have to come again in smaller company
+   */
+  Optional<Verdict> of(List<ClientUpdate> updates, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    return updates.size() == 1
+        ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
+        : together(updates, timeout);
+  }
+
+  /** The message as it is, but for a serial of the zone; named's answer as it is. */
+  private byte[] alone(ClientUpdate update, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    Optional<byte[]> refusal = largeChanges.refusal(update);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    byte[] answer =
+        update.setsSoa()
+            ? soaUpdates.exchange(update, timeout)
+            : named.exchange(update.message(), timeout);
+    if (JoinedUpdate.isApplied(answer)) {
+      refusals.taken(update);
+    } else {
+      refusals.refused(update);
+    }
+    onJudged.accept(List.of(update));
+    return answer;
+  }
+
+  private Optional<Verdict> together(List<ClientUpdate> updates, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    if (!largeChanges.mayGoTogether(updates)) {
+      return Optional.empty();
+    }
+    int id = ThreadLocalRandom.current().nextInt(0x10000);
+    JoinedUpdate joined = JoinedUpdate.of(id, updates, clock);
+    return switch (joined.outcome(named.exchange(joined.message(), timeout))) {
+      case APPLIED -> {
+        updates.forEach(refusals::taken);
+        onJudged.accept(updates);
+        yield Optional.of(new Verdict(true, ClientUpdate::applied));
+      }
+      case REFUSED -> Optional.empty();
+      case UNKNOWN -> throw new OutcomeUnknownException("an answer to " + id + " is not named's");
+    };
+  }
+}

@@ -1,0 +1,77 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.TsigKey;
+import dev.zonekeeper.dns.net.NotSentException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/**
+ * The updates of a zone that wait: under each key in a line of its own, and the lines take turns.
+ * Guarded by the lock of their queue.
+ */
+final class Lines {
+
+  private static final class Line {
+    private final SequencedSet<Waiting> waiting = new LinkedHashSet<>();
+    private boolean oneWentAlone;
+  }
+
+  private final Refusals refusals;
+
+  /** The next turn is that of the first. */
+  private final SequencedMap<TsigKey, Line> lines = new LinkedHashMap<>();
+
+  private int size;
+
+  Lines(Refusals refusals) {
+    this.refusals = refusals;
+  }
+
+  int size() {
+    return size;
+  }
+
+  void add(Waiting one) {
+    lineOf(one).waiting.add(one);
+    size++;
+  }
+
+  /** Nothing has happened: they come again, at their old place, in smaller company. */
+  void again(List<Waiting> company) {
+    for (Waiting one : company.reversed()) {
+      one.refusedAmong(company.size());
+      lineOf(one).waiting.addFirst(one);
+      size++;
+    }
+  }
+
+  private Line lineOf(Waiting one) {
+    return lines.computeIfAbsent(one.update().key(), key -> new Line());
+  }
+
+  /** Takes those out whose turn it is; none if nobody waits. Who is late is told so. */
+  List<Waiting> next() {
+    while (!lines.isEmpty()) {
+      var turn = lines.pollFirstEntry();
+      Line line = turn.getValue();
+      while (!line.waiting.isEmpty() && line.waiting.getFirst().isLate()) {
+        Waiting late = line.waiting.removeFirst();
+        late.failed(
+            new NotSentException("its turn at named did not come within " + late.timeout()));
+        size--;
+      }
+      if (!line.waiting.isEmpty()) {
+        List<Waiting> company = Company.of(line.waiting, line.oneWentAlone, refusals);
+        company.forEach(line.waiting::remove);
+        size -= company.size();
+        line.oneWentAlone = company.size() == 1 && Company.goesAlone(company.getFirst(), refusals);
+        lines.put(turn.getKey(), line);
+        return company;
+      }
+    }
+    return List.of();
+  }
+}
