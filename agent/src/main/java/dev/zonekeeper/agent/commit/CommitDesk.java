@@ -292,7 +292,7 @@ public final class CommitDesk implements Commits {
    * @return whether all is committed
    */
   public boolean drain(Duration atMost) throws InterruptedException {
-    zones.values().forEach(ZoneCommitter::takeNoMore);
+    zones.values().forEach(zone -> zone.intake().takeNoMore());
     long deadline = System.nanoTime() + atMost.toNanos();
     boolean all = true;
     for (ZoneCommitter zone : zones.values()) {
@@ -307,7 +307,7 @@ public final class CommitDesk implements Commits {
    * @throws NotCommittedException this member does not lead
    */
   public Applying applyingToCatalog() throws NotCommittedException, InterruptedException {
-    return zones.get(ZoneSpec.CATALOG).applying(Set.of());
+    return zones.get(ZoneSpec.CATALOG).intake().applying(Set.of());
   }
 
   /** Whether a joining member has confirmed all that the zones held when commits began to wait. */
@@ -345,7 +345,7 @@ public final class CommitDesk implements Commits {
   public void awaitMembers(Name zone) throws NotCommittedException, InterruptedException {
     ZoneCommitter committer = zones.get(zone);
     if (committer != null) {
-      committer.awaitMembers();
+      committer.intake().awaitMembers();
     }
   }
 
@@ -355,7 +355,7 @@ public final class CommitDesk implements Commits {
     failIfHidden(zone);
     ZoneCommitter committer = zones.get(zone);
     if (committer != null) {
-      return committer.applying(names);
+      return committer.intake().applying(names);
     }
     if (expected.contains(zone)) {
       throw new NotCommittedException("zone " + zone + " is being made, or cannot be loaded");

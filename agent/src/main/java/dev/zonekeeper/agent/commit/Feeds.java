@@ -64,7 +64,12 @@ final class Feeds {
 
   /** Whether a member that commits wait for does not confirm. */
   boolean anyNeededLags() {
-    return byTarget.values().stream().anyMatch(feed -> feed.isLagging() && isNeeded(feed));
+    for (MemberFeed feed : byTarget.values()) { // for each update
+      if (feed.isLagging() && isNeeded(feed)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

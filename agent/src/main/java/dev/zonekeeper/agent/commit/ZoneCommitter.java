@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.commit;
 
-import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.MemberId;
@@ -8,7 +7,6 @@ import dev.zonekeeper.core.ZoneCommit;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,23 +14,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.xbill.DNS.Name;
 
 /**
- * Commits one zone in the leader's terms.
+ * The head of one zone under confirmation, in the leader's terms.
  *
- * <p>Group commit: a {@link ZoneReader} reads from named what has changed, and every {@link
- * MemberFeed} sends the latest that is known. What arrives meanwhile rides on the next read.
- * Whoever waits is released by the {@link CommitLine}.
+ * <p>The {@link Intake} lets updates go to named, a {@link ZoneReader} reads what they have
+ * changed, and every {@link MemberFeed} sends the latest that is known. What arrives meanwhile
+ * rides on the next read. Whoever waits is released by the {@link CommitLine}.
  */
-final class ZoneCommitter implements ZoneReader.Readers {
+final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
-
-  /** So long after it was given up named may still apply an update. */
-  private static final Duration DOUBT = Duration.ofSeconds(30);
-
-  /**
-   * With all others that wait for one zone they are fewer than the messages that the server
-   * handles: it has room for other zones.
-   */
-  private static final int MOST_HELD = 2_000;
 
   private static final int MOST_QUERIES = 1_000;
 
@@ -46,15 +35,12 @@ final class ZoneCommitter implements ZoneReader.Readers {
   private final ZoneReader reader;
   private final Waiters waiters = new Waiters(lock);
   private final UpdatesUnderWay updates = new UpdatesUnderWay();
-  private final Touched touched;
+  private final Intake intake;
   private final Feeds feeds;
 
   private Optional<ZoneSerial> announced = Optional.empty();
   private volatile boolean isBeingMade;
   private boolean hadHead;
-  private boolean draining;
-  private int held;
-  private long doubtEnds = System.nanoTime();
 
   /** Makes the committer of a zone; it does nothing before {@link #open}. */
   ZoneCommitter(ZoneSpec spec, CommitDesk desk) {
@@ -64,7 +50,7 @@ final class ZoneCommitter implements ZoneReader.Readers {
     this.desk = desk;
     this.line = new CommitLine(serials, desk.room());
     this.reader = new ZoneReader(spec, term, line, updates, desk, this);
-    this.touched = new Touched(zone);
+    this.intake = new Intake(zone, term, this, reader, updates, desk.settings().waitLimit());
     this.feeds = new Feeds(target -> new MemberFeed(target, this, lock, desk), this::isNeeded);
   }
 
@@ -102,125 +88,53 @@ final class ZoneCommitter implements ZoneReader.Readers {
    * which may need a member that is to come in: so none has to hold it for that.
    */
   boolean isNothingYet() {
-    lock.lock();
-    try {
-      return isBeingMade && !hadHead && line.head().isEmpty();
-    } finally {
-      lock.unlock();
-    }
+    return term.read(() -> isBeingMade && !hadHead && line.head().isEmpty());
   }
 
   /** A term begins, or goes on in a higher epoch. */
   void open(long newEpoch, Set<MemberId> waitsFor, int required) {
-    lock.lock();
-    try {
+    term.locked(() -> {
       hadHead |= line.head().isPresent();
       line.begin(newEpoch, waitsFor, required);
       term.begin();
-      draining = false;
-      if (updates.areAllAnswered()) {
-        touched.clear();
-      }
+      intake.open();
       feeds.forgetAll();
       waiters.makeAllRiders();
       reader.beginAnew();
       term.changed();
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** The term is over; whoever waits gets the reason. */
   void close(String why) {
-    lock.lock();
-    try {
+    term.locked(() -> {
       term.end(why);
       waiters.failAll(why);
       line.forgetChanges();
       feeds.forgetAll();
       term.changed();
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   void waitFor(Set<MemberId> members, int required) {
-    lock.lock();
-    try {
+    term.locked(() -> {
       if (!term.isOver()) {
         line.waitFor(members, required);
         release();
         term.changed(); // for updates that are held
       }
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** Makes sure that these members are sent what they lack, and no others. */
   void feed(Set<MemberFeed.Target> targets) {
-    lock.lock();
-    try {
+    term.locked(() -> {
       feeds.to(targets);
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
-  /** See {@link Commits#awaitMembers}. */
-  void awaitMembers() throws NotCommittedException, InterruptedException {
-    long deadline = System.nanoTime() + desk.settings().waitLimit().toNanos();
-    lock.lock();
-    try {
-      if (mustBeHeld()) {
-        failIfTooMany(held, MOST_HELD);
-        held++;
-        try {
-          while (mustBeHeld()) {
-            await(deadline, "too few members are in sync, or they do not confirm in time");
-          }
-        } finally {
-          held--;
-        }
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean mustBeHeld() {
-    return !term.isOver() && !enoughRespond();
-  }
-
-  private void failIfTooMany(long waiting, int most) throws NotCommittedException {
-    if (waiting >= most) {
-      throw new NotCommittedException("too many wait for the members of zone " + zone);
-    }
-  }
-
-  /** See {@link Commits#applying}; for the cluster's own updates, too. */
-  Commits.Applying applying(Collection<Name> names)
-      throws NotCommittedException, InterruptedException {
-    long deadline = System.nanoTime() + desk.settings().waitLimit().toNanos();
-    while (true) {
-      raise(deadline);
-      lock.lock();
-      try {
-        if (draining) {
-          throw new NotCommittedException("this member is handing over");
-        }
-        while (!term.isOver() && !enoughRespond()) {
-          await(deadline, "too few members are in sync to commit an update");
-        }
-        term.failIfOver();
-        if (reader.isRaised()) {
-          touched.add(names);
-          return new Handle(updates.take(), names, term.ended());
-        }
-      } finally {
-        lock.unlock();
-      }
-    }
+  Intake intake() {
+    return intake;
   }
 
   /** Blocks until the zone's serial is of this epoch; does nothing when it is. */
@@ -289,15 +203,15 @@ final class ZoneCommitter implements ZoneReader.Readers {
   void settleForRead(Set<Name> asked) throws NotCommittedException, InterruptedException {
     lock.lock();
     try {
-      if (!term.isOver() && !enoughRespond() && !showsNothingNew()) {
-        if (line.commit().committed().isPresent() && !touched.concerns(asked)) {
+      if (!term.isOver() && !enoughRespond() && !intake.showsNothingNew()) {
+        if (line.commit().committed().isPresent() && !intake.mayShow(asked)) {
           return;
         }
         throw new NotCommittedException(
             "too few members are in sync to commit what zone " + zone + " holds");
       }
-      if (!showsNothingNew()) {
-        failIfTooMany(waiters.size() - updates.unanswered(), MOST_QUERIES);
+      if (!intake.showsNothingNew() && waiters.size() - updates.unanswered() >= MOST_QUERIES) {
+        throw new NotCommittedException("too many wait for the members of zone " + zone);
       }
       settle(0);
     } finally {
@@ -305,26 +219,10 @@ final class ZoneCommitter implements ZoneReader.Readers {
     }
   }
 
-  /** Updates that have not reached named are turned away from now on. */
-  void takeNoMore() {
-    lock.lock();
-    try {
-      draining = true;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /**
-   * Blocks until all that named has applied by now is committed, and until it is sure that this
-   * member still led when an update came.
-   *
-   * @param update the update's number; 0 for none
-   * @return when it was known what to wait for, by {@link System#nanoTime}
-   */
-  private long settle(long update) throws NotCommittedException, InterruptedException {
+  @Override
+  public long settle(long update) throws NotCommittedException, InterruptedException {
     term.failIfOver();
-    if (showsNothingNew() && line.commit().ledAfter(update)) {
+    if (intake.showsNothingNew() && line.commit().ledAfter(update)) {
       return System.nanoTime();
     }
     reader.want();
@@ -350,14 +248,11 @@ final class ZoneCommitter implements ZoneReader.Readers {
 
   /** named says that the zone has changed without an update. A zone to be raised is read then. */
   void changedByItself() {
-    lock.lock();
-    try {
+    term.locked(() -> {
       if (!term.isOver() && line.head().isPresent()) {
         reader.want();
       }
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /**
@@ -381,32 +276,18 @@ final class ZoneCommitter implements ZoneReader.Readers {
   }
 
   Optional<ZoneSerial> committed() {
-    lock.lock();
-    try {
-      return line.commit().committed();
-    } finally {
-      lock.unlock();
-    }
+    return term.read(() -> line.commit().committed());
   }
 
   /** The last serial read from named; empty while the zone is not of this epoch. */
   Optional<ZoneSerial> head() {
-    lock.lock();
-    try {
-      return term.isOver() ? Optional.empty() : line.commit().head();
-    } finally {
-      lock.unlock();
-    }
+    return term.read(() -> term.isOver() ? Optional.empty() : line.commit().head());
   }
 
   /** Whether a member that answers has confirmed the serial, or a later one. */
   boolean hasConfirmed(MemberId member, ZoneSerial serial) {
-    lock.lock();
-    try {
-      return !term.isOver() && line.commit().hasConfirmed(member, serial) && !feeds.lags(member);
-    } finally {
-      lock.unlock();
-    }
+    return term.read(
+        () -> !term.isOver() && line.commit().hasConfirmed(member, serial) && !feeds.lags(member));
   }
 
   // What the feeds ask and tell, with the lock held.
@@ -484,16 +365,13 @@ final class ZoneCommitter implements ZoneReader.Readers {
 
   // All below: with the lock held.
 
-  private boolean isSettled() {
+  @Override
+  public boolean isSettled() {
     return updates.areAllRead() && line.commit().isSettled();
   }
 
-  /** Whether named surely has nothing that is not committed. */
-  private boolean showsNothingNew() {
-    return isSettled() && System.nanoTime() - doubtEnds >= 0;
-  }
-
-  private boolean enoughRespond() {
+  @Override
+  public boolean enoughRespond() {
     ZoneCommit now = line.commit();
     return now.waitsFor().size() + 1 >= now.required() && !feeds.anyNeededLags();
   }
@@ -542,66 +420,5 @@ final class ZoneCommitter implements ZoneReader.Readers {
   private void await(long deadline, String otherwise)
       throws NotCommittedException, InterruptedException {
     term.awaitUntil(deadline, "zone " + zone + ": " + otherwise);
-  }
-
-  /** An update that was taken in a term. */
-  private final class Handle implements Commits.Applying {
-    private final UpdatesUnderWay.One update;
-    private final Collection<Name> names;
-    private final long takenIn;
-    private boolean isAnswered;
-
-    private Handle(UpdatesUnderWay.One update, Collection<Name> names, long takenIn) {
-      this.update = update;
-      this.names = names;
-      this.takenIn = takenIn;
-    }
-
-    @Override
-    public long settle() throws NotCommittedException, InterruptedException {
-      lock.lock();
-      try {
-        isAnswered = true;
-        update.leaveNamed();
-        if (takenIn != term.ended()) {
-          throw new NotCommittedException("this member did not lead all the time");
-        }
-        long readAt = ZoneCommitter.this.settle(update.number());
-        touched.remove(names);
-        return readAt;
-      } finally {
-        lock.unlock();
-      }
-    }
-
-    @Override
-    public void withdraw() {
-      lock.lock();
-      try {
-        isAnswered = true;
-        touched.remove(names);
-      } finally {
-        lock.unlock();
-      }
-    }
-
-    @Override
-    public void close() {
-      lock.lock();
-      try {
-        update.answer();
-        if (!isAnswered) {
-          doubtEnds = System.nanoTime() + DOUBT.toNanos();
-        }
-        if (updates.areAllAnswered() && showsNothingNew()) {
-          touched.clear(); // the names of updates that failed are in it yet
-        }
-        if (draining) {
-          term.changed();
-        }
-      } finally {
-        lock.unlock();
-      }
-    }
   }
 }

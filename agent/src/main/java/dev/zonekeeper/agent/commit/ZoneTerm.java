@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Whether this member leads, as one zone knows it. Its lock guards all that the leader knows of
@@ -18,6 +19,26 @@ final class ZoneTerm {
 
   ReentrantLock lock() {
     return lock;
+  }
+
+  /** Does something with the lock held. */
+  void locked(Runnable work) {
+    lock.lock();
+    try {
+      work.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Reads something with the lock held. */
+  <T> T read(Supplier<T> what) {
+    lock.lock();
+    try {
+      return what.get();
+    } finally {
+      lock.unlock();
+    }
   }
 
   // All below: with the lock held.
