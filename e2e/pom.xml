@@ -74,9 +74,8 @@
             <test.fork>${surefire.forkNumber}</test.fork>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Members of tests live for a minute: the best code would cost more than it saves, and so would code that
-              is made ahead of its use. -->
-            <ZONEKEEPER_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining</ZONEKEEPER_JAVA_OPTIONS>
+            <!-- Members of tests live for a minute: code that is made ahead of its use would cost more than it saves. -->
+            <ZONEKEEPER_JAVA_OPTIONS>-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining</ZONEKEEPER_JAVA_OPTIONS>
           </environmentVariables>
         </configuration>
       </plugin>

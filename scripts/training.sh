@@ -24,9 +24,9 @@ arguments() {
 }
 
 # An agent has to be fast in the second in which it begins to lead, with code that it has not run before. The better
-# compiler would take a minute of a processor for that, with slower code meanwhile, and gain a tenth at last.
+# compiler would take a minute of a processor for that, with slower code meanwhile, and gain a tenth or two at last.
 agent_arguments() {
-  arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms16m -Xss512k -XX:+ExitOnOutOfMemoryError \
+  arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms48m -Xss512k -XX:+ExitOnOutOfMemoryError \
     -Dsun.net.httpserver.maxReqTime=5 -Dsun.net.httpserver.maxRspTime=10 -Djdk.httpserver.maxConnections=500 \
     ${agent_options[@]+"${agent_options[@]}"} "${@:3}"
 }
@@ -57,7 +57,8 @@ train() {
   if ! can_train; then return; fi
   cli_arguments "$folder/cli.args" "-XX:AOTConfiguration=$folder/cli.noted" "$dist/agent.args" -XX:AOTMode=record
   noted="-XX:AOTConfiguration=$folder/agent.noted"
-  agent_arguments "$folder/agent.args" "$noted" -XX:AOTMode=record
+  # What is compiled here is compiled ahead of its use later: also what a short training does but a few times.
+  agent_arguments "$folder/agent.args" "$noted" -XX:AOTMode=record -XX:CompileThresholdScaling=0.1
   cli_arguments "$folder/noting.args" "" "$folder/agent.args"
   for _ in 1 2 3; do
     if in_training "$folder/cli.args" local up --primaries 2 --secondaries 1 \
@@ -120,10 +121,12 @@ write_in_training() {
   local ports client i
   mapfile -t ports < <(sed -n 's/.*"dns" *: *"127.0.0.1:\([0-9]*\)".*/\1/p' \
     "$folder"/cluster/members/primary-*/agent.json)
-  for client in 1 2 3 4 5 6 7 8; do
+  for client in $(seq 32); do
     {
       printf 'server 127.0.0.1 %d\nzone example.com\n' "${ports[client % ${#ports[@]}]}"
-      for i in $(seq 250); do printf 'update add c%d-%d.example.com 60 TXT %d\nsend\n' "$client" "$i" "$i"; done
+      for i in $(seq 100); do
+        printf 'update delete c%d.example.com TXT\nupdate add c%d.example.com 60 TXT %d\nsend\n' "$client" "$client" "$i"
+      done
     } >"$folder/updates.$client"
     nsupdate -t 5 -k "$folder"/cluster/keys/*-update.key "$folder/updates.$client" &
   done

@@ -117,7 +117,7 @@ public final class Replies {
   private static byte[] bare(
       byte[] request, int rcode, int flags, boolean edns, byte[] ednsOptions) {
     int questionEnd = new RecordCursor(request).end();
-    ByteSink sink = new ByteSink(512);
+    ByteSink sink = new ByteSink(questionEnd);
     sink.bytes(request, 0, questionEnd);
     if (edns) {
       sink.bytes(new byte[1])

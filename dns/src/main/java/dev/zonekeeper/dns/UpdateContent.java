@@ -68,8 +68,8 @@ record UpdateContent(
     private final byte[] zoneEntry;
     private final byte[] zoneName;
     private final Set<Name> names = new LinkedHashSet<>();
-    private final ByteSink prerequisites = new ByteSink(128);
-    private final ByteSink changes = new ByteSink(256);
+    private final ByteSink prerequisites = new ByteSink(0);
+    private final ByteSink changes = new ByteSink(64);
     private boolean portable;
     private int form = 1;
 

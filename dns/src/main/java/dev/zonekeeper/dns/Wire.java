@@ -1,8 +1,5 @@
 package dev.zonekeeper.dns;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Arrays;
 import org.xbill.DNS.Name;
 
 /** Positions and numbers in the bytes of a message (RFC 1035 section 4.1). */
@@ -102,7 +99,7 @@ final class Wire {
    */
   static Name name(byte[] bytes, int at) {
     byte[] wire = octetsOfName(bytes, at);
-    return wire == null ? null : ofWire(wire);
+    return wire == null ? null : RecentNames.of(wire);
   }
 
   /**
@@ -113,7 +110,22 @@ final class Wire {
    */
   @SuppressWarnings("ReturnsNullArray") // as the name itself
   static byte[] octetsOfName(byte[] bytes, int at) {
-    byte[] flat = new byte[MAX_NAME];
+    int size = flatten(bytes, at, null);
+    if (size < 0) {
+      return null;
+    }
+    byte[] flat = new byte[size];
+    flatten(bytes, at, flat);
+    return flat;
+  }
+
+  /**
+   * Follows a name to its end.
+   *
+   * @param flat gets its octets; null to count them
+   * @return how many these are, or -1 if it is no name
+   */
+  private static int flatten(byte[] bytes, int at, byte[] flat) {
     int size = 0;
     int here = at;
     int start = at;
@@ -122,31 +134,25 @@ final class Wire {
       int length = u8(bytes, here);
       if (length >= 0xC0) {
         if (here + 2 > bytes.length || !pointsBack(bytes, here, start) || ++jumps > MAX_JUMPS) {
-          return null;
+          return -1;
         }
         here = u16(bytes, here) & 0x3FFF;
         start = here;
         continue;
       }
       if (length > 63 || here + 1 + length > bytes.length || size + 1 + length > MAX_NAME) {
-        return null;
+        return -1;
       }
-      System.arraycopy(bytes, here, flat, size, 1 + length);
+      if (flat != null) {
+        System.arraycopy(bytes, here, flat, size, 1 + length);
+      }
       size += 1 + length;
       here += 1 + length;
       if (length == 0) {
-        return Arrays.copyOf(flat, size);
+        return size;
       }
     }
-    return null;
-  }
-
-  private static Name ofWire(byte[] wire) {
-    try {
-      return new Name(wire);
-    } catch (IOException e) {
-      throw new UncheckedIOException("a name checked before: " + Arrays.toString(wire), e);
-    }
+    return -1;
   }
 
   /** "A prior occurrence" (RFC 1035 section 4.1.4): behind the header, before this name. */
