@@ -32,11 +32,13 @@ public final class Benchmarks {
         new Throughput(),
         new LoneClient(),
         new Stations(),
+        new FirstSecond(),
         new Peers(),
         new ManyClients(),
         new AllThreeHold(),
         new Queries(),
-        new Visibility());
+        new Visibility(),
+        new Idle());
   }
 
   /** How long a change of the leader is felt, and what is lost by it. */

@@ -46,7 +46,7 @@ class BenchmarksTest {
   void aLineSaysWhatARowMeasures() {
     assertThat(Benchmarks.updates().inWords())
         .hasSameSizeAs(Benchmarks.updates().ids())
-        .contains("throughput  64 updates in flight, beside one named");
+        .contains("throughput  64 to 1,024 in flight, also from dnsperf, beside one named");
     assertThat(
             Stream.of(Benchmarks.failover(), Benchmarks.operator())
                 .flatMap(group -> group.inWords().stream()))

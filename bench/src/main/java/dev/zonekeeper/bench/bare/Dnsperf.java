@@ -1,22 +1,29 @@
 package dev.zonekeeper.bench.bare;
 
+import dev.zonekeeper.bench.load.Change;
+import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the program {@code dnsperf}, which asks a server as fast as it answers. */
 public final class Dnsperf {
   private static final Programs INSTALLED = Programs.ofPath(System.getenv("PATH"));
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Pattern RATE = line("Queries per second", "([0-9.]+)");
-  private static final Pattern LOST = line("Queries lost", "(\\d+)\\b.*");
+  private static final Pattern RATE = line("(?:Queries|Updates) per second", "([0-9.]+)");
+  private static final Pattern ANSWERED = line("(?:Queries|Updates) completed", "(\\d+)\\b.*");
+  private static final Pattern LOST = line("(?:Queries|Updates) lost", "(\\d+)\\b.*");
   private static final Pattern CODES = line("Response codes", "(.*)");
 
   private Dnsperf() {}
@@ -25,10 +32,11 @@ public final class Dnsperf {
    * What it found.
    *
    * @param perSecond answers per second
+   * @param answered how many answers came
    * @param lost queries without an answer
    * @param codes the response codes as it prints them
    */
-  public record Report(double perSecond, long lost, String codes) {
+  public record Report(double perSecond, long answered, long lost, String codes) {
     /** Whether every answer that came was NOERROR. */
     public boolean allNoError() {
       return codes.startsWith("NOERROR") && !codes.contains(",");
@@ -50,20 +58,71 @@ public final class Dnsperf {
    */
   public static Report run(InetSocketAddress server, Path queries, Duration duration)
       throws IOException, InterruptedException {
+    return run(server, queries, duration, List.of());
+  }
+
+  /**
+   * Sends each of these changes once, until the time is over. Who gets no answer gives up after 2
+   * s.
+   *
+   * @param key one that is good for nothing else: {@code dnsperf} takes it in its arguments alone
+   * @throws IOException if it fails, with what it said
+   */
+  public static Report update(
+      InetSocketAddress server,
+      TsigKey key,
+      Stream<Change> changes,
+      int inFlight,
+      Duration duration)
+      throws IOException, InterruptedException {
+    Path updates = Files.createTempFile("zonekeeper-bench-", ".updates");
+    try {
+      Files.write(updates, changes.map(Dnsperf::asInput).toList());
+      String secret = Base64.getEncoder().encodeToString(key.secret());
+      String signed = String.join(":", key.algorithm(), key.name().toString(), secret);
+      return run(
+          server,
+          updates,
+          duration,
+          List.of("-u", "-y", signed, "-q", "" + inFlight, "-n", "1", "-t", "2", "-b", "2048"));
+    } finally {
+      Files.deleteIfExists(updates);
+    }
+  }
+
+  static String asInput(Change change) {
+    String delete =
+        change.kind() == Change.Kind.REPLACE ? "delete " + change.name() + " TXT\n" : "";
+    return change.zone()
+        + "\n"
+        + delete
+        + "add "
+        + change.name()
+        + " 60 TXT "
+        + change.value()
+        + "\nsend";
+  }
+
+  private static Report run(
+      InetSocketAddress server, Path input, Duration duration, List<String> more)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            INSTALLED.command(
+                "dnsperf",
+                "-s",
+                server.getAddress().getHostAddress(),
+                "-p",
+                String.valueOf(server.getPort()),
+                "-d",
+                input.toString(),
+                "-l",
+                String.valueOf(duration.toSeconds())));
+    command.addAll(more);
     Path said = Files.createTempFile("zonekeeper-bench-", ".dnsperf");
     try {
       Process process =
-          new ProcessBuilder(
-                  INSTALLED.command(
-                      "dnsperf",
-                      "-s",
-                      server.getAddress().getHostAddress(),
-                      "-p",
-                      String.valueOf(server.getPort()),
-                      "-d",
-                      queries.toString(),
-                      "-l",
-                      String.valueOf(duration.toSeconds())))
+          new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(said.toFile())
               .start();
@@ -93,6 +152,7 @@ public final class Dnsperf {
   static Report parse(String text) throws IOException {
     return new Report(
         Double.parseDouble(find(RATE, text)),
+        Long.parseLong(find(ANSWERED, text)),
         Long.parseLong(find(LOST, text)),
         find(CODES, text).strip());
   }

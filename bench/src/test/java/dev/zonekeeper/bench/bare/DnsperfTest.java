@@ -28,7 +28,12 @@ class DnsperfTest {
   @Test
   void readsRateLossesAndCodes() throws IOException {
     assertThat(Dnsperf.parse(SAID))
-        .isEqualTo(new Dnsperf.Report(74983.754061, 7, "NOERROR 150005 (100.00%)"));
+        .isEqualTo(new Dnsperf.Report(74983.754061, 150005, 7, "NOERROR 150005 (100.00%)"));
+  }
+
+  @Test
+  void readsTheSameOfUpdates() throws IOException {
+    assertThat(Dnsperf.parse(SAID.replace("Queries", "Updates"))).isEqualTo(Dnsperf.parse(SAID));
   }
 
   @Test
