@@ -23,6 +23,7 @@ import dev.zonekeeper.agent.peer.PeerServer;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.MemberSettings;
+import dev.zonekeeper.cluster.config.Timing;
 import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.core.Event;
 import dev.zonekeeper.core.Lease;
@@ -205,7 +206,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             named::answered,
             growth::isFull,
             wakefulness::hasJustWoken,
-            GatewaySettings.DEFAULT.withWriteHold(parts.timing().writeHold()),
+            gatewaySettings(parts.timing()),
             counters,
             System::nanoTime);
     parts.files().renew();
@@ -235,6 +236,15 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     meters();
     this.http = StatusServer.start(parts.settings().everywhere(MemberSettings::http), sources());
     startThreads();
+  }
+
+  /** The turn of an update may come only when a member that does not confirm has been given up. */
+  private static GatewaySettings gatewaySettings(Timing timing) {
+    GatewaySettings usual = GatewaySettings.DEFAULT.withWriteHold(timing.writeHold());
+    Duration more = timing.syncTimeout().minus(Timing.DEFAULT.syncTimeout());
+    return more.isPositive()
+        ? usual.withTimeouts(usual.namedTimeout().plus(more), usual.forwardTimeout().plus(more))
+        : usual;
   }
 
   private DnsPool toNamed() {

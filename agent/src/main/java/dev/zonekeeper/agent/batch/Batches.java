@@ -122,13 +122,20 @@ public final class Batches implements Updates {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
+    try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
+      byte[] answer = batch.send(() -> asStranger(message, timeout));
+      batch.commit(JoinedUpdate.isApplied(answer));
+      return answer;
+    }
+  }
+
+  private byte[] asStranger(byte[] message, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
     if (!placesOfStrangers.tryAcquire()) {
       throw new NotSentException("named has enough to do with what no key of ours has signed");
     }
-    try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
-      byte[] answer = batch.send(() -> strangers.exchange(message, timeout));
-      batch.commit(JoinedUpdate.isApplied(answer));
-      return answer;
+    try {
+      return strangers.exchange(message, timeout);
     } finally {
       placesOfStrangers.release();
     }

@@ -52,6 +52,13 @@ final class Lines {
     return lines.computeIfAbsent(one.update().key(), key -> new Line());
   }
 
+  /** Nobody waits any more: all are told this. */
+  void fail(Exception why) {
+    lines.values().forEach(line -> line.waiting.forEach(one -> one.failed(why)));
+    lines.clear();
+    size = 0;
+  }
+
   /** Takes those out whose turn it is; none if nobody waits. Who is late is told so. */
   List<Waiting> next() {
     while (!lines.isEmpty()) {

@@ -93,7 +93,10 @@ final class ZoneQueue {
         batch.commit(verdict.get().isApplied());
         company.forEach(one -> one.committed(verdict.get()));
       }
-    } catch (NotCommittedException | NotSentException | OutcomeUnknownException e) {
+    } catch (NotCommittedException e) {
+      company.forEach(one -> one.failed(e));
+      start(nextAfter(() -> lines.fail(e))); // or each batch of them would wait as long
+    } catch (NotSentException | OutcomeUnknownException e) {
       company.forEach(one -> one.failed(e));
     } catch (InterruptedException | RuntimeException | Error e) {
       LOG.error("zone {}: updates were left on their way", zone, e);

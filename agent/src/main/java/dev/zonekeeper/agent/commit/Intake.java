@@ -23,6 +23,9 @@ final class Intake {
    */
   private static final int MOST_HELD = 2_000;
 
+  /** So many messages are at named, or wait to be committed: those that go alone can be many. */
+  private static final int MOST_UNDER_WAY = 1_500;
+
   /** What named has, on its way to the members. Asked with the zone's lock held. */
   interface Head {
 
@@ -78,12 +81,15 @@ final class Intake {
   void awaitMembers() throws NotCommittedException, InterruptedException {
     lock.lock();
     try {
-      if (mustWait() && held >= MOST_HELD) {
+      if (mustBeHeld() && held >= MOST_HELD) {
         throw new NotCommittedException("too many wait for the members of zone " + zone);
       }
       held++;
       try {
-        awaitMembers(deadline(), "too few members are in sync, or they do not confirm in time");
+        long deadline = deadline();
+        while (mustBeHeld()) {
+          await(deadline, "too few members are in sync, or they do not confirm in time");
+        }
       } finally {
         held--;
       }
@@ -103,7 +109,9 @@ final class Intake {
         if (draining) {
           throw new NotCommittedException("this member is handing over");
         }
-        awaitMembers(deadline, "too few members are in sync to commit an update");
+        while (!term.isOver() && !head.enoughRespond()) {
+          await(deadline, "too few members are in sync to commit an update");
+        }
         term.failIfOver();
         if (reader.isRaised()) {
           touched.add(names);
@@ -144,15 +152,13 @@ final class Intake {
     return touched.concerns(asked);
   }
 
-  private boolean mustWait() {
-    return !term.isOver() && !head.enoughRespond();
+  private boolean mustBeHeld() {
+    return !term.isOver() && (!head.enoughRespond() || updates.unanswered() >= MOST_UNDER_WAY);
   }
 
-  private void awaitMembers(long deadline, String otherwise)
+  private void await(long deadline, String otherwise)
       throws NotCommittedException, InterruptedException {
-    while (mustWait()) {
-      term.awaitUntil(deadline, "zone " + zone + ": " + otherwise);
-    }
+    term.awaitUntil(deadline, "zone " + zone + ": " + otherwise);
   }
 
   /** An update that was taken in a term. */
@@ -203,7 +209,7 @@ final class Intake {
         if (updates.areAllAnswered() && showsNothingNew()) {
           touched.clear(); // the names of updates that failed are in it yet
         }
-        if (draining) {
+        if (draining || updates.unanswered() == MOST_UNDER_WAY - 1) {
           term.changed();
         }
       });

@@ -45,8 +45,8 @@ public interface Commits {
   boolean isStatic(Name zone);
 
   /**
-   * Blocks while too few members answer for an update of the zone to be committed. To be called
-   * before an update takes a place that those of other zones may want.
+   * Blocks while too few members answer for an update of the zone to be committed, or very many
+   * wait for that. To be called before an update takes a place that those of other zones may want.
    *
    * @throws NotCommittedException that lasts, or too many wait already
    */

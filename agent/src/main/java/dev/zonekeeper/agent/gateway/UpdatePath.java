@@ -69,7 +69,7 @@ final class UpdatePath {
     Updates.Progress watch = counters.stations().start();
     try {
       commits.awaitMembers(zone);
-      try (var place = places.enter(zone, message.length)) {
+      try (var place = places.enter(zone, 1, message.length, settings.namedTimeout())) {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {

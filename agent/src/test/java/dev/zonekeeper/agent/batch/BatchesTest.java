@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.gateway.FakeCommits;
+import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -370,6 +371,38 @@ class BatchesTest {
         .containsExactly(1, 2, 3);
     commits.release();
     assertThat(new Message(last.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  /** It may have waited for seconds to hear that. */
+  @Test
+  void when_a_batch_may_not_go_nobody_behind_it_tries() throws Exception {
+    byte[] first = Updates.adding("first");
+    gate.hold(first);
+    start(first);
+    List<FutureTask<byte[]>> oneByOne =
+        List.of(start(Updates.adding("a")), start(Updates.adding("a")), start(Updates.adding("a")));
+    commits.refuse("too few members are in sync");
+
+    gate.open();
+
+    for (FutureTask<byte[]> answer : oneByOne) {
+      assertThatThrownBy(answer::get).hasCauseInstanceOf(NotCommittedException.class);
+    }
+    assertThat(commits.refused()).isOne();
+  }
+
+  @Test
+  void updates_without_a_key_that_wait_for_their_commit_keep_no_others_from_named() {
+    commits.hold();
+
+    for (int i = 0; i < 600; i++) {
+      Update update = new Update(NamedFixture.ZONE);
+      update.delete(Updates.name("h" + i));
+      start(update.toWire());
+    }
+
+    await().until(() -> commits.waiting() == 600);
+    commits.release();
   }
 
   @Test

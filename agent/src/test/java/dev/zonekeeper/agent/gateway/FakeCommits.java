@@ -16,6 +16,7 @@ public final class FakeCommits implements Commits {
   private Optional<String> refusal = Optional.empty();
   private Optional<Name> staticZone = Optional.empty();
   private int waiting;
+  private int refused;
   private final AtomicInteger atNamed = new AtomicInteger();
   private final Map<Name, Integer> applied = new ConcurrentHashMap<>();
   private final Map<Name, Long> awaited = new ConcurrentHashMap<>();
@@ -39,7 +40,7 @@ public final class FakeCommits implements Commits {
   }
 
   /** Updates may not be handed to named. */
-  synchronized void refuse(String why) {
+  public synchronized void refuse(String why) {
     refusal = Optional.of(why);
   }
 
@@ -62,6 +63,10 @@ public final class FakeCommits implements Commits {
     return waiting;
   }
 
+  public synchronized int refused() {
+    return refused;
+  }
+
   /** Updates that are at named. */
   int atNamed() {
     return atNamed.get();
@@ -82,6 +87,7 @@ public final class FakeCommits implements Commits {
   public synchronized Applying applying(Name zone, Collection<Name> names)
       throws NotCommittedException {
     if (refusal.isPresent()) {
+      refused++;
       throw new NotCommittedException(refusal.get());
     }
     applied.merge(zone, 1, Integer::sum);
