@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * How an operator is run.
  *
  * @param instance its name among the replicas: the pod's
- * @param namespace where its lease is
+ * @param namespace where its pod is
  * @param image what it runs as: clusters run it, too, if they do not say another one
  * @param watched the namespaces whose resources it looks after; empty: all
  * @param election empty when it is the only one and knows it
@@ -33,11 +33,16 @@ public record OperatorSettings(
    * Which replica acts.
    *
    * @param lease its name
+   * @param namespace where that is
    * @param renewDeadline less than the duration
    * @param retryPeriod less than the deadline
    */
   public record Election(
-      String lease, Duration duration, Duration renewDeadline, Duration retryPeriod) {}
+      String lease,
+      String namespace,
+      Duration duration,
+      Duration renewDeadline,
+      Duration retryPeriod) {}
 
   /**
    * As the container's environment says.
@@ -49,16 +54,16 @@ public record OperatorSettings(
     String namespace = required(environment, "POD_NAMESPACE");
     return new OperatorSettings(
         pod,
-        optional(environment, "LEASE_NAMESPACE").orElse(namespace),
+        namespace,
         required(environment, "OPERATOR_IMAGE"),
         Stream.of(environment.getOrDefault("WATCH_NAMESPACES", "").split(","))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .collect(Collectors.toSet()),
-        election(environment));
+        election(environment, namespace));
   }
 
-  private static Optional<Election> election(Map<String, String> environment)
+  private static Optional<Election> election(Map<String, String> environment, String namespace)
       throws ConfigException {
     String enabled = optional(environment, "ENABLE_LEADER_ELECTION").orElse("true");
     if (!enabled.equals("true") && !enabled.equals("false")) {
@@ -77,7 +82,11 @@ public record OperatorSettings(
         ? Optional.empty()
         : Optional.of(
             new Election(
-                optional(environment, "LEASE_NAME").orElse(LEASE), duration, deadline, period));
+                optional(environment, "LEASE_NAME").orElse(LEASE),
+                optional(environment, "LEASE_NAMESPACE").orElse(namespace),
+                duration,
+                deadline,
+                period));
   }
 
   private static String required(Map<String, String> environment, String name)

@@ -183,7 +183,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
         new LeaderElectorBuilder(client, electionThreads)
             .withConfig(
                 new LeaderElectionConfig(
-                    new LeaseLock(settings.namespace(), election.lease(), settings.instance()),
+                    new LeaseLock(election.namespace(), election.lease(), settings.instance()),
                     election.duration(),
                     election.renewDeadline(),
                     election.retryPeriod(),
