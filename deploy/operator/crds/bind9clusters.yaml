@@ -361,6 +361,131 @@ spec:
                   onePerNode:
                     description: "true: never two of them on one node. One that finds no node of its own waits for it."
                     type: boolean
+                  placement:
+                    description: "Where they run, beside what pods says of all."
+                    properties:
+                      nodeAffinity:
+                        description: "What else their nodes must be, or should be, as pods say it."
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: "Labels that their nodes have, such as that of a region."
+                        type: object
+                      spread:
+                        description: "Over what they are spread. Not set: over topology.kubernetes.io/zone, as far as that can be. Empty: over nothing."
+                        items:
+                          properties:
+                            maxSkew:
+                              description: "How many pods one place may have more than another. Not set: 1."
+                              maximum: 100
+                              minimum: 1
+                              type: integer
+                            minDomains:
+                              description: "With DoNotSchedule: how many places there are at least."
+                              maximum: 1000
+                              minimum: 1
+                              type: integer
+                            topologyKey:
+                              description: The label of nodes that says where they are.
+                              type: string
+                            whenUnsatisfiable:
+                              description: "DoNotSchedule: a pod waits for a node that fits. Not set: ScheduleAnyway."
+                              pattern: ^(DoNotSchedule|ScheduleAnyway)$
+                              type: string
+                          required:
+                          - topologyKey
+                          type: object
+                        maxItems: 8
+                        type: array
+                      tolerations:
+                        description: What they put up with.
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        type: array
+                    type: object
                   replicas:
                     description: "Not set: 3, which survive the loss of one."
                     maximum: 99
@@ -441,6 +566,131 @@ spec:
                       type: string
                     description: "Options of BIND for its answers, in its syntax: rate-limit: '{ responses-per-second 15; }'."
                     maxProperties: 32
+                    type: object
+                  placement:
+                    description: "Where they run, beside what pods says of all."
+                    properties:
+                      nodeAffinity:
+                        description: "What else their nodes must be, or should be, as pods say it."
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: "Labels that their nodes have, such as that of a region."
+                        type: object
+                      spread:
+                        description: "Over what they are spread. Not set: over topology.kubernetes.io/zone, as far as that can be. Empty: over nothing."
+                        items:
+                          properties:
+                            maxSkew:
+                              description: "How many pods one place may have more than another. Not set: 1."
+                              maximum: 100
+                              minimum: 1
+                              type: integer
+                            minDomains:
+                              description: "With DoNotSchedule: how many places there are at least."
+                              maximum: 1000
+                              minimum: 1
+                              type: integer
+                            topologyKey:
+                              description: The label of nodes that says where they are.
+                              type: string
+                            whenUnsatisfiable:
+                              description: "DoNotSchedule: a pod waits for a node that fits. Not set: ScheduleAnyway."
+                              pattern: ^(DoNotSchedule|ScheduleAnyway)$
+                              type: string
+                          required:
+                          - topologyKey
+                          type: object
+                        maxItems: 8
+                        type: array
+                      tolerations:
+                        description: What they put up with.
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        type: array
                     type: object
                   replicas:
                     description: "Not set: 2."

@@ -7,13 +7,17 @@ import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Pods;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Primaries;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Secondaries;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Storage;
+import dev.zonekeeper.operator.resource.Placement;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Toleration;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -82,6 +86,19 @@ public record ClusterPlan(
     return kind == Kind.PRIMARY && Boolean.TRUE.equals(primary().onePerNode());
   }
 
+  /** What is said of that kind, together with what is said of all pods. */
+  Placement placement(Kind kind) {
+    Placement own =
+        orElse(
+            kind == Kind.PRIMARY ? primary().placement() : secondary().placement(),
+            Placement.ANYWHERE);
+    Map<String, String> nodes = new LinkedHashMap<>(orElse(pods().nodeSelector(), Map.of()));
+    nodes.putAll(orElse(own.nodeSelector(), Map.of()));
+    List<Toleration> tolerations = new ArrayList<>(orElse(pods().tolerations(), List.of()));
+    tolerations.addAll(orElse(own.tolerations(), List.of()));
+    return new Placement(nodes, own.nodeAffinity(), tolerations, own.spread());
+  }
+
   ResourceRequirements resources(Kind kind) {
     ResourceRequirements wanted =
         kind == Kind.PRIMARY ? primary().resources() : secondary().resources();
@@ -140,12 +157,14 @@ public record ClusterPlan(
   }
 
   private Primaries primary() {
-    return spec.primary() == null ? new Primaries(null, null, null, null, null) : spec.primary();
+    return spec.primary() == null
+        ? new Primaries(null, null, null, null, null, null)
+        : spec.primary();
   }
 
   private Secondaries secondary() {
     return spec.secondary() == null
-        ? new Secondaries(null, null, null, null, null)
+        ? new Secondaries(null, null, null, null, null, null)
         : spec.secondary();
   }
 

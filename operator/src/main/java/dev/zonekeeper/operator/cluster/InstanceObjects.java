@@ -5,6 +5,7 @@ import static dev.zonekeeper.operator.cluster.ClusterPlan.orElse;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.ClientService;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Image;
 import dev.zonekeeper.operator.resource.Bind9InstanceSpec;
+import dev.zonekeeper.operator.resource.Placement;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -121,7 +122,10 @@ public record InstanceObjects(
     Image image = Image.orOwn(spec.image(), ownImage);
     Map<String, String> labels = new LinkedHashMap<>(orElse(spec.labels(), Map.of()));
     labels.putAll(selector());
-    return new DeploymentBuilder(common())
+    Scheduling scheduling =
+        new Scheduling(orElse(spec.placement(), Placement.ANYWHERE), selector(), false);
+    Deployment common = common();
+    return new DeploymentBuilder(common)
         .withMetadata(metadata(name))
         .editSpec()
         .withReplicas(replicas(spec))
@@ -132,15 +136,11 @@ public record InstanceObjects(
         .withNewMetadata()
         .withLabels(labels)
         .endMetadata()
-        .editSpec()
+        .withNewSpecLike(scheduling.on(common.getSpec().getTemplate().getSpec()))
         .withImagePullSecrets(
             orElse(image.imagePullSecrets(), List.<String>of()).stream()
                 .map(LocalObjectReference::new)
                 .toList())
-        .withNodeSelector(spec.nodeSelector())
-        .withTolerations(spec.tolerations())
-        .withAffinity(Members.apart(selector()))
-        .withTopologySpreadConstraints(Members.spread(selector()))
         .editFirstContainer()
         .withImage(image.image())
         .withImagePullPolicy(orElse(image.imagePullPolicy(), "IfNotPresent"))

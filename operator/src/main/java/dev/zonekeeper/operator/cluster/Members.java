@@ -4,18 +4,13 @@ import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Image;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Pods;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Storage;
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.PodAffinityTerm;
-import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -55,6 +50,9 @@ final class Members {
   private StatefulSet set() {
     Image image = plan.image();
     StatefulSet common = common();
+    PodSpec pod = common.getSpec().getTemplate().getSpec();
+    Scheduling scheduling =
+        new Scheduling(plan.placement(kind), plan.selector(kind), plan.isOnePerNode(kind));
     return new StatefulSetBuilder(common)
         .withMetadata(plan.metadata(plan.name(kind), kind))
         .editSpec()
@@ -69,7 +67,7 @@ final class Members {
         .withLabels(plan.selector(kind))
         .withAnnotations(ClusterPlan.orElse(pods.annotations(), FOR_PROMETHEUS))
         .endMetadata()
-        .editSpec()
+        .withNewSpecLike(scheduling.on(pod))
         .withServiceAccountName(ClusterPlan.orElse(pods.serviceAccountName(), plan.name()))
         .withTerminationGracePeriodSeconds(
             ClusterPlan.orElse(pods.terminationGracePeriodSeconds(), 30).longValue())
@@ -78,18 +76,13 @@ final class Members {
             ClusterPlan.orElse(image.imagePullSecrets(), List.<String>of()).stream()
                 .map(LocalObjectReference::new)
                 .toList())
-        .withNodeSelector(pods.nodeSelector())
-        .withTolerations(pods.tolerations())
-        .withAffinity(
-            plan.isOnePerNode(kind) ? alone(plan.selector(kind)) : apart(plan.selector(kind)))
-        .withTopologySpreadConstraints(spread(plan.selector(kind)))
         .editFirstContainer()
         .withImage(image.image())
         .withImagePullPolicy(ClusterPlan.orElse(image.imagePullPolicy(), "IfNotPresent"))
         .addAllToEnv(environment())
         .withResources(plan.resources(kind))
         .endContainer()
-        .withVolumes(volumes(common.getSpec().getTemplate().getSpec().getVolumes()))
+        .withVolumes(volumes(pod.getVolumes()))
         .endSpec()
         .endTemplate()
         .endSpec()
@@ -120,48 +113,6 @@ final class Members {
 
   private static EnvVar variable(String name, String value) {
     return new EnvVarBuilder().withName(name).withValue(value).build();
-  }
-
-  /** On nodes of their own, if there are as many. */
-  static Affinity apart(Map<String, String> selector) {
-    return new AffinityBuilder()
-        .withNewPodAntiAffinity()
-        .addNewPreferredDuringSchedulingIgnoredDuringExecution()
-        .withWeight(100)
-        .withPodAffinityTerm(sameNode(selector))
-        .endPreferredDuringSchedulingIgnoredDuringExecution()
-        .endPodAntiAffinity()
-        .build();
-  }
-
-  /** On nodes of their own, or not at all. */
-  private static Affinity alone(Map<String, String> selector) {
-    return new AffinityBuilder()
-        .withNewPodAntiAffinity()
-        .withRequiredDuringSchedulingIgnoredDuringExecution(sameNode(selector))
-        .endPodAntiAffinity()
-        .build();
-  }
-
-  private static PodAffinityTerm sameNode(Map<String, String> selector) {
-    return new PodAffinityTermBuilder()
-        .withTopologyKey("kubernetes.io/hostname")
-        .withNewLabelSelector()
-        .withMatchLabels(selector)
-        .endLabelSelector()
-        .build();
-  }
-
-  /** As many in each of the provider's zones, as far as that can be. */
-  static TopologySpreadConstraint spread(Map<String, String> selector) {
-    return new TopologySpreadConstraintBuilder()
-        .withMaxSkew(1)
-        .withTopologyKey("topology.kubernetes.io/zone")
-        .withWhenUnsatisfiable("ScheduleAnyway")
-        .withNewLabelSelector()
-        .withMatchLabels(selector)
-        .endLabelSelector()
-        .build();
   }
 
   /** Who deletes what is optional must not keep pods from starting: they go by what was before. */

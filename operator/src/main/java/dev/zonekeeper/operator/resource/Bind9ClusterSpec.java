@@ -71,6 +71,7 @@ public record Bind9ClusterSpec(
       @JsonPropertyDescription(
               "true: never two of them on one node. One that finds no node of its own waits for it.")
           Boolean onePerNode,
+      @JsonPropertyDescription("Where they run, beside what pods says of all.") Placement placement,
       @JsonPropertyDescription("Where updates go: <cluster>-rw.") ClientService service) {}
 
   /** The secondaries. */
@@ -80,6 +81,7 @@ public record Bind9ClusterSpec(
       @JsonPropertyDescription("Of a pod.") ResourceRequirements resources,
       @Min(0) @Max(999) @JsonPropertyDescription("How many may be evicted at once. Not set: 1.")
           Integer maxUnavailable,
+      @JsonPropertyDescription("Where they run, beside what pods says of all.") Placement placement,
       @JsonPropertyDescription("Where queries go: <cluster>-ro.") ClientService service,
       @Size(max = 32)
           @JsonPropertyDescription(

@@ -10,7 +10,6 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
 
@@ -56,9 +55,7 @@ public record Bind9InstanceSpec(
         Map<String, @Size(max = 1024) String> options,
     @JsonPropertyDescription("Not set: the operator's own image.") Bind9ClusterSpec.Image image,
     @JsonPropertyDescription("Of a pod.") ResourceRequirements resources,
-    @JsonPropertyDescription("The nodes where pods may run, such as those of a region.")
-        Map<String, String> nodeSelector,
-    @JsonPropertyDescription("What pods put up with.") List<Toleration> tolerations,
+    @JsonPropertyDescription("Where the pods run.") Placement placement,
     @JsonPropertyDescription("More labels for pods.") Map<String, String> labels) {
 
   /** Some zones. */
