@@ -61,6 +61,36 @@ spec:
                   type: string
                 maxItems: 16
                 type: array
+              bind9InstancesFrom:
+                description: "Which Bind9Instances of its cluster may have the zone: each that one of these selectors is for. Not set: all. Empty: none."
+                items:
+                  properties:
+                    selector:
+                      description: By their labels.
+                      properties:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  type: string
+                                type: array
+                            type: object
+                          type: array
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          type: object
+                      type: object
+                  required:
+                  - selector
+                  type: object
+                maxItems: 64
+                type: array
               clusterProviderRef:
                 description: The ClusterBind9Provider whose cluster serves the zone.
                 pattern: "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"

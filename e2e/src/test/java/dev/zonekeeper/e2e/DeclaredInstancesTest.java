@@ -39,7 +39,7 @@ class DeclaredInstancesTest {
 
   @BeforeAll
   void twoZonesElsewhere(@TempDir Path folder) throws Exception {
-    server = new BareServer(folder, "one.example", "two.example");
+    server = new BareServer(folder, "one.example", "two.example", "private.example");
     operator = new OperatorOnApi(api, NAMESPACE);
     operator.serverElsewhere(server);
     zone("one", "eu");
@@ -145,6 +145,29 @@ class DeclaredInstancesTest {
                 .isEqualTo(uid));
     operator.delete("Bind9Instance", "eu");
     await().atMost(OperatorOnApi.SOON).until(() -> !isThere(operator.get("Bind9Instance", "eu")));
+  }
+
+  @Test
+  void a_zone_that_chooses_instances_is_at_these_alone() {
+    String servers = "clusterRef: elsewhere, keySecret: {name: elsewhere-key, key: key}";
+    operator.apply(
+        instance("inner, labels: {side: inner}", servers),
+        instance("outer", servers),
+        """
+        apiVersion: zonekeeper.dev/v1alpha1
+        kind: DNSZone
+        metadata: {name: private}
+        spec:
+          zoneName: private.example
+          clusterRef: elsewhere
+          bind9InstancesFrom: [{selector: {matchLabels: {side: inner}}}]
+        """);
+    awaitZones("inner", "one.example", "private.example", "two.example");
+
+    operator.apply(instance("inner", servers), instance("outer, labels: {side: inner}", servers));
+
+    awaitZones("inner", "one.example", "two.example");
+    awaitZones("outer", "one.example", "private.example", "two.example");
   }
 
   private static String pod(String instance) {

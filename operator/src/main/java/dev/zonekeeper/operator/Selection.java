@@ -1,10 +1,9 @@
 package dev.zonekeeper.operator;
 
 import dev.zonekeeper.operator.resource.Bind9Instance;
-import dev.zonekeeper.operator.resource.Bind9InstanceSpec;
 import dev.zonekeeper.operator.resource.DnsRecord;
 import dev.zonekeeper.operator.resource.DnsZone;
-import dev.zonekeeper.operator.resource.DnsZoneSpec;
+import dev.zonekeeper.operator.resource.Selected;
 import dev.zonekeeper.operator.resource.Selectors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
@@ -27,18 +26,20 @@ final class Selection {
     if (named != null) {
       return named.equals(zone.getMetadata().getName());
     }
-    List<DnsZoneSpec.RecordsFrom> from = zone.getSpec().recordsFrom();
-    return from != null
-        && from.stream()
-            .anyMatch(one -> Selectors.matches(one.selector(), record.getMetadata().getLabels()));
+    return isAmong(record, zone.getSpec().recordsFrom(), false);
   }
 
-  /** Whether an instance has the zone, if it is on its cluster. */
+  /** Whether an instance has the zone, if it is on its cluster: both must want it. */
   static boolean takes(Bind9Instance instance, DnsZone zone) {
-    List<Bind9InstanceSpec.ZonesFrom> from = instance.getSpec().zonesFrom();
+    return isAmong(zone, instance.getSpec().zonesFrom(), true)
+        && isAmong(instance, zone.getSpec().bind9InstancesFrom(), true);
+  }
+
+  private static boolean isAmong(HasMetadata resource, List<Selected> from, boolean ifNotSet) {
     return from == null
-        || from.stream()
-            .anyMatch(one -> Selectors.matches(one.selector(), zone.getMetadata().getLabels()));
+        ? ifNotSet
+        : from.stream()
+            .anyMatch(one -> Selectors.matches(one.selector(), resource.getMetadata().getLabels()));
   }
 
   /** Has a controller's cache find records by the zone that they name. */

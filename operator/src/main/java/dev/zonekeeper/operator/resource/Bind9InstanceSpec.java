@@ -5,10 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ public record Bind9InstanceSpec(
     @Size(max = 64)
         @JsonPropertyDescription(
             "Which DNSZones of the cluster: each that one of these selectors is for. Not set: all.")
-        List<ZonesFrom> zonesFrom,
+        List<Selected> zonesFrom,
     @Size(min = 1, max = 16)
         @JsonPropertyDescription(
             "Servers elsewhere that give the zones out: addresses or names, each with a port if it is not 53.")
@@ -56,10 +54,4 @@ public record Bind9InstanceSpec(
     @JsonPropertyDescription("Not set: the operator's own image.") Bind9ClusterSpec.Image image,
     @JsonPropertyDescription("Of a pod.") ResourceRequirements resources,
     @JsonPropertyDescription("Where the pods run.") Placement placement,
-    @JsonPropertyDescription("More labels for pods.") Map<String, String> labels) {
-
-  /** Some zones. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record ZonesFrom(
-      @Required @JsonPropertyDescription("By their labels.") LabelSelector selector) {}
-}
+    @JsonPropertyDescription("More labels for pods.") Map<String, String> labels) {}

@@ -8,7 +8,6 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 
 /** What a zone shall be. */
@@ -52,7 +51,11 @@ public record DnsZoneSpec(
     @Size(max = 64)
         @JsonPropertyDescription(
             "Which records of this namespace are in the zone, besides those that name it: each that one of these selectors is for.")
-        List<RecordsFrom> recordsFrom,
+        List<Selected> recordsFrom,
+    @Size(max = 64)
+        @JsonPropertyDescription(
+            "Which Bind9Instances of its cluster may have the zone: each that one of these selectors is for. Not set: all. Empty: none.")
+        List<Selected> bind9InstancesFrom,
     @Size(max = 16)
         @JsonPropertyDescription(
             "Secondaries elsewhere that are told of each change, as address:port. They transfer the zone with an UpdateKey that may.")
@@ -103,11 +106,6 @@ public record DnsZoneSpec(
           String ipv4Address,
       @Size(max = 45) @JsonPropertyDescription("Its address, if the name is in this zone.")
           String ipv6Address) {}
-
-  /** Some records. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record RecordsFrom(
-      @Required @JsonPropertyDescription("By their labels.") LabelSelector selector) {}
 
   /** A zone that exists. */
   @JsonIgnoreProperties(ignoreUnknown = true)
