@@ -23,6 +23,18 @@ spec:
       type: string
       jsonPath: .spec.clusterRef
       priority: 0
+    - name: Zones
+      type: string
+      jsonPath: .status.zonesCount
+      priority: 0
+    - name: Ready
+      type: string
+      jsonPath: ".status.conditions[?(@.type=='Ready')].status"
+      priority: 0
+    - name: Reason
+      type: string
+      jsonPath: ".status.conditions[?(@.type=='Ready')].reason"
+      priority: 1
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -70,6 +82,30 @@ spec:
             - namespace
             type: object
           status:
+            properties:
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                    type:
+                      type: string
+                  type: object
+                type: array
+              observedGeneration:
+                description: The generation of the spec that this is about.
+                type: integer
+              zonesCount:
+                description: How many DNSZones are on its cluster by it.
+                type: integer
             type: object
             x-kubernetes-preserve-unknown-fields: true
         type: object
@@ -77,3 +113,5 @@ spec:
         - spec
     served: true
     storage: true
+    subresources:
+      status: {}

@@ -77,6 +77,9 @@ rules:
   - apiGroups: [zonekeeper.dev]
     resources: [clusterbind9providers]
     verbs: [get, list, watch]
+  - apiGroups: [zonekeeper.dev]
+    resources: [clusterbind9providers/status]
+    verbs: [patch]
   {{- else }}
   {{- include "operator.rules" . | nindent 2 }}
   # Those of Bindy, where its definitions are installed, and whether they still are.

@@ -155,6 +155,9 @@ class DeclaredRecordsTest {
     operator.delete("ARecord", "first");
     operator.awaitReason("CNAMERecord", "a-second", "Published");
     awaitAnswer("one.example.com", "CNAME", "www.example.com.");
+    operator.awaitEvent("a-second", "Conflict", "ARecord first");
+    operator.awaitEvent("a-second", "Published", "");
+    assertThat(operator.events("first")).as("of one that was never in the way").isEmpty();
   }
 
   @Test
@@ -170,11 +173,7 @@ class DeclaredRecordsTest {
     awaitAnswer("beside.example.com", "A", "192.0.2.1");
     assertThat(server.ask("beside.example.com", "TXT")).containsExactly("\"mine\"");
     assertThat(server.ask("mine.example.com", "A")).containsExactly("192.0.2.9");
-    await()
-        .atMost(OperatorOnApi.SOON)
-        .until(() ->
-            operator.events("example").stream()
-                .anyMatch(event -> event.startsWith("DriftRepaired") && event.contains("beside")));
+    operator.awaitEvent("example", "DriftRepaired", "beside");
 
     operator.apply(record("CNAMERecord", "over-mine", "name: mine, target: www.example.com."));
     operator.awaitReason("CNAMERecord", "over-mine", "NameInUse");

@@ -1,6 +1,7 @@
 package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.kubernetes.ApiServer;
 import java.io.IOException;
@@ -40,7 +41,8 @@ class DeclaredZonesTest {
             "fourth.example",
             "fifth.example",
             "sixth.example",
-            "www.sixth.example");
+            "www.sixth.example",
+            "seventh.example");
     operator = new OperatorOnApi(api, "platform");
     operator.namespace("shop");
     operator.namespace("guest");
@@ -169,6 +171,29 @@ class DeclaredZonesTest {
     operator.awaitReasonIn("shop", "DNSZone", "fourth", "OnAnotherCluster");
     provider("moving", "elsewhere", "{namespaces: [shop], zones: [fourth.example]}");
     operator.awaitReasonIn("shop", "DNSZone", "fourth", "Served");
+  }
+
+  @Test
+  void a_provider_says_whether_its_cluster_is_there_and_counts_the_zones_that_were_let_in() {
+    provider("counting", "coming", "{namespaces: [shop], zones: [seventh.example]}");
+    operator.awaitReasonIn(null, "ClusterBind9Provider", "counting", "ClusterNotFound");
+
+    operator.serverElsewhere("coming", server);
+    operator.awaitReasonIn(null, "ClusterBind9Provider", "counting", "ClusterFound");
+    String zone =
+        manifest("DNSZone", "counted", "zoneName: seventh.example, clusterProviderRef: counting");
+    operator.applyIn("guest", zone);
+    operator.awaitReasonIn("guest", "DNSZone", "counted", "NotAllowed");
+    operator.applyIn("shop", zone);
+
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .until(() ->
+            operator
+                    .getIn(null, "ClusterBind9Provider", "counting")
+                    .at("/status/zonesCount")
+                    .asInt()
+                == 1);
   }
 
   @Test

@@ -199,8 +199,9 @@ final class OperatorOnApi implements AutoCloseable {
 
   /** Missing if it is not there. */
   JsonNode getIn(String where, String group, String kind, String name) {
+    var all = client.genericKubernetesResources(group, kind);
     GenericKubernetesResource found =
-        client.genericKubernetesResources(group, kind).inNamespace(where).withName(name).get();
+        (where == null ? all : all.inNamespace(where)).withName(name).get();
     return JSON.valueToTree(found);
   }
 
@@ -230,6 +231,15 @@ final class OperatorOnApi implements AutoCloseable {
             assertThat(reasonIn(where, kind, name))
                 .as(() -> getIn(where, kind, name).path("status").toString())
                 .isEqualTo(reason));
+  }
+
+  /** Waits for an event of a resource that has these words in it. */
+  void awaitEvent(String name, String reason, String words) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(events(name))
+                .anyMatch(event -> event.startsWith(reason + ": ") && event.contains(words)));
   }
 
   /** What happened to a resource. */

@@ -10,6 +10,7 @@ import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec;
 import dev.zonekeeper.operator.resource.Bind9ClusterStatus;
+import dev.zonekeeper.operator.resource.ClusterBind9Provider;
 import dev.zonekeeper.operator.resource.Conditions;
 import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.UpdateKey;
@@ -51,6 +52,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
   private final Api api;
   private final ClusterUpkeep upkeep;
   private final OperatorSettings settings;
+  private final Statuses statuses;
   private final InstantSource clock;
   private final Map<Place, InetSocketAddress> addresses = new ConcurrentHashMap<>();
 
@@ -60,12 +62,14 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
       ClusterUpkeep upkeep,
       Api api,
       OperatorSettings settings,
+      Statuses statuses,
       InstantSource clock) {
     this.resources = resources;
     this.clusters = clusters;
     this.upkeep = upkeep;
     this.api = api;
     this.settings = settings;
+    this.statuses = statuses;
     this.clock = clock;
   }
 
@@ -73,13 +77,14 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
   public List<EventSource<?, Bind9Cluster>> prepareEventSources(
       EventSourceContext<Bind9Cluster> context) {
     List<EventSource<?, Bind9Cluster>> sources =
-        new ArrayList<>(resources.keep(context, this::tellZones));
+        new ArrayList<>(resources.keep(context, this::tellOthers));
     sources.add(Labelled.objects(StatefulSet.class, CLUSTER, settings.watched(), context));
     sources.add(Labelled.objects(Pod.class, CLUSTER, settings.watched(), context));
     return sources;
   }
 
-  private void tellZones(Bind9Cluster cluster) {
+  private void tellOthers(Bind9Cluster cluster) {
+    resources.all(ClusterBind9Provider.class).forEach(resources::ring);
     resources
         .all(DnsZone.class)
         .filter(zone -> cluster.getMetadata().getName().equals(zone.getSpec().clusterRef()))
@@ -109,9 +114,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
                 lease,
                 zones(namespace, name))
             .status(cluster, obstacle, clock.instant());
-    UpdateControl<Bind9Cluster> control =
-        next.equals(cluster.getStatus()) ? UpdateControl.noUpdate() : Statuses.patch(cluster, next);
-    return control.rescheduleAfter(ClusterView.isReady(next) ? LOOK : SOON);
+    return statuses.next(cluster, next).rescheduleAfter(ClusterView.isReady(next) ? LOOK : SOON);
   }
 
   private static boolean isAt(DnsZone zone, Place place) {
@@ -174,8 +177,6 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
               clock.instant());
     }
     Bind9ClusterStatus next = ClusterView.external(cluster, ready, external.address());
-    UpdateControl<Bind9Cluster> control =
-        next.equals(cluster.getStatus()) ? UpdateControl.noUpdate() : Statuses.patch(cluster, next);
-    return control.rescheduleAfter(LOOK);
+    return statuses.next(cluster, next).rescheduleAfter(LOOK);
   }
 }

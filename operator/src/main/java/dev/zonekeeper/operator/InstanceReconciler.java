@@ -55,6 +55,7 @@ final class InstanceReconciler implements Reconciler<Bind9Instance>, Cleaner<Bin
   private final Transfers transfers;
   private final InstanceUpkeep upkeep;
   private final OperatorSettings settings;
+  private final Statuses statuses;
   private final InstantSource clock;
 
   InstanceReconciler(
@@ -63,12 +64,14 @@ final class InstanceReconciler implements Reconciler<Bind9Instance>, Cleaner<Bin
       Followers followers,
       KubernetesClient client,
       OperatorSettings settings,
+      Statuses statuses,
       InstantSource clock) {
     this.resources = resources;
     this.followers = followers;
     this.transfers = new Transfers(resources, clusters);
     this.upkeep = new InstanceUpkeep(client);
     this.settings = settings;
+    this.statuses = statuses;
     this.clock = clock;
   }
 
@@ -141,7 +144,9 @@ final class InstanceReconciler implements Reconciler<Bind9Instance>, Cleaner<Bin
             "%s.%s.svc"
                 .formatted(instance.getMetadata().getName(), instance.getMetadata().getNamespace()),
             addresses);
-    return patched(instance, next, isToBeTold ? SOON : supply.isAll() ? LOOK : LATER);
+    return statuses
+        .next(instance, next)
+        .rescheduleAfter(isToBeTold ? SOON : supply.isAll() ? LOOK : LATER);
   }
 
   private InstanceObjects objects(Bind9Instance instance, SecondaryConf configuration) {
@@ -215,16 +220,7 @@ final class InstanceReconciler implements Reconciler<Bind9Instance>, Cleaner<Bin
             before == null ? null : before.zonesCount(),
             before == null ? null : before.address(),
             before == null ? null : before.pods());
-    return patched(instance, next, pause);
-  }
-
-  private static UpdateControl<Bind9Instance> patched(
-      Bind9Instance instance, Bind9InstanceStatus next, Duration pause) {
-    UpdateControl<Bind9Instance> control =
-        next.equals(instance.getStatus())
-            ? UpdateControl.noUpdate()
-            : Statuses.patch(instance, next);
-    return control.rescheduleAfter(pause);
+    return statuses.next(instance, next).rescheduleAfter(pause);
   }
 
   /** The cluster takes its key no more; the objects go by themselves. */

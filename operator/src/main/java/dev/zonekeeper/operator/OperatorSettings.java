@@ -29,6 +29,11 @@ public record OperatorSettings(
     watched = Set.copyOf(watched);
   }
 
+  /** Whether it looks after the resources of a namespace. */
+  boolean watches(String name) {
+    return watched.isEmpty() || watched.contains(name);
+  }
+
   /**
    * Which replica acts.
    *

@@ -1,21 +1,48 @@
 package dev.zonekeeper.operator;
 
+import dev.zonekeeper.operator.Clusters.Place;
+import dev.zonekeeper.operator.resource.Bind9Cluster;
 import dev.zonekeeper.operator.resource.ClusterBind9Provider;
+import dev.zonekeeper.operator.resource.Conditions;
 import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.UpdateKey;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Has the zones of a provider, and the keys for them, looked at when its tenants change. */
+/**
+ * Says whether a provider's cluster is there, and has its zones and their keys looked at when its
+ * tenants change.
+ */
 final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
-  private final Resources resources;
+  /** A release of the chart comes and goes without a resource that tells of it. */
+  private static final Duration LOOK = Duration.ofMinutes(1);
 
-  ProviderReconciler(Resources resources) {
+  private final Resources resources;
+  private final Clusters clusters;
+  private final OperatorSettings settings;
+  private final Statuses statuses;
+  private final InstantSource clock;
+
+  ProviderReconciler(
+      Resources resources,
+      Clusters clusters,
+      OperatorSettings settings,
+      Statuses statuses,
+      InstantSource clock) {
     this.resources = resources;
+    this.clusters = clusters;
+    this.settings = settings;
+    this.statuses = statuses;
+    this.clock = clock;
   }
 
   @Override
@@ -24,18 +51,45 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
     return resources.keep(
         context,
         provider -> {
-          resources
-              .all(DnsZone.class)
-              .filter(zone ->
-                  provider.getMetadata().getName().equals(zone.getSpec().clusterProviderRef()))
-              .forEach(resources::ring);
+          zones(provider).forEach(resources::ring);
           resources.all(UpdateKey.class).forEach(resources::ring);
         });
   }
 
   @Override
   public UpdateControl<ClusterBind9Provider> reconcile(
-      ClusterBind9Provider provider, Context<ClusterBind9Provider> context) {
-    return UpdateControl.noUpdate();
+      ClusterBind9Provider provider, Context<ClusterBind9Provider> context)
+      throws InterruptedException {
+    resources.awaitComplete();
+    Place place = new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef());
+    if (!settings.watches(place.namespace())) {
+      return UpdateControl.noUpdate(); // that is for the operator of that namespace
+    }
+    boolean isThere =
+        resources.find(Bind9Cluster.class, place.namespace(), place.name()).isPresent()
+            || clusters.isThere(place);
+    Condition ready =
+        Conditions.next(
+            provider.getStatus(),
+            Conditions.READY,
+            isThere,
+            isThere ? "ClusterFound" : "ClusterNotFound",
+            (isThere ? "its zones are on " : "there is no ") + place,
+            clock.instant());
+    long zones =
+        zones(provider).filter(zone -> Clusters.placeWas(zone).equals(Optional.of(place))).count();
+    return statuses
+        .next(
+            provider,
+            new ClusterBind9Provider.Status(
+                List.of(ready), provider.getMetadata().getGeneration(), (int) zones))
+        .rescheduleAfter(LOOK);
+  }
+
+  private Stream<DnsZone> zones(ClusterBind9Provider provider) {
+    return resources
+        .all(DnsZone.class)
+        .filter(
+            zone -> provider.getMetadata().getName().equals(zone.getSpec().clusterProviderRef()));
   }
 }

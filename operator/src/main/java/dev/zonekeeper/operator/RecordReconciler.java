@@ -13,7 +13,6 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,11 +23,13 @@ import java.util.stream.Collectors;
 final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
   private final Resources resources;
   private final Verdicts verdicts;
+  private final Statuses statuses;
   private final InstantSource clock;
 
-  RecordReconciler(Resources resources, Verdicts verdicts, InstantSource clock) {
+  RecordReconciler(Resources resources, Verdicts verdicts, Statuses statuses, InstantSource clock) {
     this.resources = resources;
     this.verdicts = verdicts;
+    this.statuses = statuses;
     this.clock = clock;
   }
 
@@ -64,8 +65,7 @@ final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
       return UpdateControl.noUpdate();
     }
     return status(record)
-        .filter(next -> !isSame(next, record.getStatus()))
-        .map(next -> Statuses.patch(record, next))
+        .map(next -> statuses.next(record, next))
         .orElseGet(UpdateControl::noUpdate);
   }
 
@@ -111,9 +111,5 @@ final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
                 clock.instant())),
         record.getMetadata().getGeneration(),
         zones);
-  }
-
-  private static boolean isSame(RecordStatus next, RecordStatus now) {
-    return Objects.equals(next, now);
   }
 }

@@ -1,29 +1,73 @@
 package dev.zonekeeper.operator;
 
+import dev.zonekeeper.operator.resource.Conditions;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations.Options;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.util.Set;
 
-/** How a status is written. */
+/** How a status is written, and what is told of it. */
 final class Statuses {
-  private Statuses() {}
+  /** Reasons that do not pass by themselves: somebody has to change something. */
+  private static final Set<String> TO_BE_MENDED =
+      Set.of(
+          "Conflict",
+          "DuplicateZone",
+          "External",
+          "ImportFailed",
+          "Invalid",
+          "InvalidRecord",
+          "KeyNotFound",
+          "LeftBehind",
+          "NameInUse",
+          "NameTaken",
+          "NotAllowed",
+          "NotTaken",
+          "OnAnotherCluster",
+          "Refused",
+          "SecretTaken",
+          "ZoneTaken");
 
-  /**
-   * Has the whole status written and nothing else; whoever has changed the spec meanwhile is not in
-   * the way.
-   *
-   * @param resource the controller's own copy
-   */
-  static <T, R extends CustomResource<?, T>> UpdateControl<R> patch(R resource, T status) {
-    R only = only(resource, status);
-    return UpdateControl.patchStatus(only);
+  private final Events events;
+
+  Statuses(Events events) {
+    this.events = events;
   }
 
   /**
-   * The same before the controller goes on. No event is held back for it: that could be one of
-   * somebody else's edit.
+   * Has the whole status written if it is another one, and nothing else; whoever has changed the
+   * spec meanwhile is not in the way.
+   *
+   * @param resource the controller's own copy
+   */
+  <T extends Conditions.Holder, R extends CustomResource<?, T>> UpdateControl<R> next(
+      R resource, T status) {
+    if (status.equals(resource.getStatus())) {
+      return UpdateControl.noUpdate();
+    }
+    Conditions.find(status, Conditions.READY).ifPresent(ready -> tell(resource, ready));
+    return UpdateControl.patchStatus(only(resource, status));
+  }
+
+  /** Not all that becomes ready: there would be thousands of events at once. */
+  private void tell(CustomResource<?, ? extends Conditions.Holder> resource, Condition ready) {
+    String before =
+        Conditions.find(resource.getStatus(), Conditions.READY)
+            .map(Condition::getReason)
+            .orElse("");
+    boolean isWrong = TO_BE_MENDED.contains(ready.getReason());
+    boolean isMended = TO_BE_MENDED.contains(before) && ready.getStatus().equals("True");
+    if ((isWrong && !before.equals(ready.getReason())) || isMended) {
+      events.tell(resource, isWrong, ready.getReason(), ready.getMessage());
+    }
+  }
+
+  /**
+   * Writes a status before the controller goes on. No event is held back for it: that could be one
+   * of somebody else's edit.
    */
   static <T, R extends CustomResource<?, T>> void writeNow(
       R resource, T status, Context<R> context) {

@@ -57,6 +57,8 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private final Clusters clusters;
   private final KubernetesClient client;
   private final Set<String> watched;
+  private final Events events;
+  private final Statuses statuses;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
 
@@ -65,11 +67,14 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       Clusters clusters,
       KubernetesClient client,
       Set<String> watched,
+      Events events,
       InstantSource clock) {
     this.watched = Set.copyOf(watched);
     this.resources = resources;
     this.clusters = clusters;
     this.client = client;
+    this.events = events;
+    this.statuses = new Statuses(events);
     this.clock = clock;
   }
 
@@ -266,9 +271,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
             next.secretName(),
             next.rotatedAt(),
             next.previousKeyName());
-    UpdateControl<UpdateKey> control =
-        ready.equals(key.getStatus()) ? UpdateControl.noUpdate() : Statuses.patch(key, ready);
-    return control.rescheduleAfter(LOOK);
+    return statuses.next(key, ready).rescheduleAfter(LOOK);
   }
 
   private static void note(UpdateKey key, Context<UpdateKey> context, UpdateKeyStatus status) {
@@ -432,9 +435,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
             before == null ? null : before.secretName(),
             before == null ? null : before.rotatedAt(),
             before == null ? null : before.previousKeyName());
-    UpdateControl<UpdateKey> control =
-        next.equals(before) ? UpdateControl.noUpdate() : Statuses.patch(key, next);
-    return control.rescheduleAfter(pause);
+    return statuses.next(key, next).rescheduleAfter(pause);
   }
 
   /** No member takes the key any more, a second or two later. */

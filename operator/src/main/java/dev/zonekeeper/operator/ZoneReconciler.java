@@ -8,6 +8,7 @@ import dev.zonekeeper.operator.content.Declared;
 import dev.zonekeeper.operator.content.Refusal;
 import dev.zonekeeper.operator.content.SetKey;
 import dev.zonekeeper.operator.resource.Bind9Instance;
+import dev.zonekeeper.operator.resource.ClusterBind9Provider;
 import dev.zonekeeper.operator.resource.Conditions;
 import dev.zonekeeper.operator.resource.DnsRecord;
 import dev.zonekeeper.operator.resource.DnsZone;
@@ -60,6 +61,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private final Strangers strangers;
   private final ZoneImport imports;
   private final Events events;
+  private final Statuses statuses;
   private final InstantSource clock;
   private final Map<String, ZoneContent> contents = new ConcurrentHashMap<>();
   private final Map<String, Instant> beingDeleted = new ConcurrentHashMap<>();
@@ -82,6 +84,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     this.strangers = strangers;
     this.imports = imports;
     this.events = events;
+    this.statuses = new Statuses(events);
     this.clock = clock;
   }
 
@@ -101,10 +104,18 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     }
     resources.in(namespace, UpdateKey.class).forEach(resources::ring);
     resources.all(Bind9Instance.class).forEach(resources::ring);
+    tellProvider(zone);
     resources
         .all(DnsZone.class)
         .filter(other -> isReverseOf(namespace, other) || waitsForAName(other))
         .forEach(resources::ring);
+  }
+
+  /** It counts its zones. */
+  private void tellProvider(DnsZone zone) {
+    Optional.ofNullable(zone.getSpec().clusterProviderRef())
+        .flatMap(name -> resources.find(ClusterBind9Provider.class, null, name))
+        .ifPresent(resources::ring);
   }
 
   private static boolean isReverseOf(String namespace, DnsZone zone) {
@@ -165,6 +176,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       // Where it is must be known to whoever deletes it, from before there is anything.
       Boolean imported = target.isOld() ? Boolean.TRUE : status(zone).imported();
       note(zone, context, target, imported, isElsewhereNow ? null : status(zone).declared());
+      tellProvider(zone);
     }
     return target.isExternal()
         ? strangers.with(() -> bring(zone, name, target, context))
@@ -259,7 +271,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             ? imports.bring(zone, name, target.server())
             : strangers.with(() -> imports.bring(zone, name, target.server()));
     note(zone, context, target, true, status(zone).declared());
-    if (!refused.isEmpty()) {
+    if (refused.isEmpty()) {
+      events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
+    } else {
       events.tell(
           zone,
           true,
@@ -394,7 +408,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             isImported,
             words(content.kept()),
             target.address().orElse(null));
-    return next.equals(before) ? UpdateControl.noUpdate() : Statuses.patch(zone, next);
+    return statuses.next(zone, next);
   }
 
   private UpdateControl<DnsZone> notReady(
@@ -415,9 +429,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             before.imported(),
             content == null ? before.declared() : words(content.kept()),
             before.server());
-    UpdateControl<DnsZone> control =
-        next.equals(before) ? UpdateControl.noUpdate() : Statuses.patch(zone, next);
-    return control.rescheduleAfter(pause);
+    return statuses.next(zone, next).rescheduleAfter(pause);
   }
 
   /** Those that are in the zone stay there, whether its server answers now or not. */

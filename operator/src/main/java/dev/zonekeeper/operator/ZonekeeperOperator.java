@@ -77,6 +77,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
     Clusters clusters =
         new Clusters(resources, client, api, followers, settings.watched().isEmpty());
     Events events = new Events(client, settings.instance(), clock);
+    Statuses statuses = new Statuses(events);
     this.serials = new SerialWatch(silence);
     register(
         dev.zonekeeper.operator.resource.DnsZone.class,
@@ -91,24 +92,32 @@ public final class ZonekeeperOperator implements AutoCloseable {
             events,
             clock));
     for (Class<? extends DnsRecord<?>> kind : Kinds.RECORDS) {
-      registerRecord(kind, verdicts, clock);
+      registerRecord(kind, verdicts, statuses, clock);
     }
     register(
         dev.zonekeeper.operator.resource.UpdateKey.class,
-        new UpdateKeyReconciler(resources, clusters, client, settings.watched(), clock));
-    register(ClusterBind9Provider.class, new ProviderReconciler(resources));
+        new UpdateKeyReconciler(resources, clusters, client, settings.watched(), events, clock));
+    register(
+        ClusterBind9Provider.class,
+        new ProviderReconciler(resources, clusters, settings, statuses, clock));
     register(
         dev.zonekeeper.operator.resource.Bind9Cluster.class,
         new ClusterReconciler(
-            resources, clusters, new ClusterUpkeep(client, api, events), api, settings, clock));
+            resources,
+            clusters,
+            new ClusterUpkeep(client, api, events),
+            api,
+            settings,
+            statuses,
+            clock));
     register(
         dev.zonekeeper.operator.resource.Bind9Instance.class,
-        new InstanceReconciler(resources, clusters, followers, client, settings, clock));
+        new InstanceReconciler(resources, clusters, followers, client, settings, statuses, clock));
   }
 
   private <R extends DnsRecord<?>> void registerRecord(
-      Class<R> kind, Verdicts verdicts, InstantSource clock) {
-    register(kind, new RecordReconciler<>(resources, verdicts, clock));
+      Class<R> kind, Verdicts verdicts, Statuses statuses, InstantSource clock) {
+    register(kind, new RecordReconciler<>(resources, verdicts, statuses, clock));
   }
 
   /**

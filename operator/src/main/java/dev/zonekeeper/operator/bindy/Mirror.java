@@ -93,9 +93,7 @@ final class Mirror {
               ? JSON.createObjectNode()
               : JSON.valueToTree(there.getAdditionalProperties().get("status"));
       JsonNode ready = its.path("conditions").path(0);
-      if (isReady
-          && !ready.path("status").asText().equals("True")
-          && !ours.kind().equals("ClusterBind9Provider")) {
+      if (isReady && !ready.path("status").asText().equals("True")) {
         isReady = false;
         reason = ready.path("reason").asText("Progressing");
         message = ready.path("message").asText("it is being made");

@@ -6,6 +6,7 @@ import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Categories;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -26,7 +27,11 @@ import java.util.List;
 @Categories(ApiGroup.CATEGORY)
 @AdditionalPrinterColumn(name = "Namespace", jsonPath = ".spec.namespace")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef")
-public final class ClusterBind9Provider extends CustomResource<ClusterBind9Provider.Spec, Void> {
+@AdditionalPrinterColumn(name = "Zones", jsonPath = ".status.zonesCount")
+@AdditionalPrinterColumn(name = "Ready", jsonPath = ApiGroup.READY)
+@AdditionalPrinterColumn(name = "Reason", jsonPath = ApiGroup.REASON, priority = 1)
+public final class ClusterBind9Provider
+    extends CustomResource<ClusterBind9Provider.Spec, ClusterBind9Provider.Status> {
 
   /** Which cluster, and for whom. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -58,4 +63,17 @@ public final class ClusterBind9Provider extends CustomResource<ClusterBind9Provi
                   @Size(max = ApiGroup.LONGEST_NAME)
                   @Pattern("^[A-Za-z0-9_]([A-Za-z0-9_./-]*[A-Za-z0-9_])?$") String>
               zones) {}
+
+  /**
+   * What has become of it.
+   *
+   * @param conditions {@code Ready}: whether its cluster is there
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Status(
+      List<Condition> conditions,
+      @JsonPropertyDescription("The generation of the spec that this is about.")
+          Long observedGeneration,
+      @JsonPropertyDescription("How many DNSZones are on its cluster by it.") Integer zonesCount)
+      implements Conditions.Holder {}
 }
