@@ -55,7 +55,7 @@ spec:
           spec:
             properties:
               alsoNotify:
-                description: "Secondaries elsewhere that are told of each change, as address:port. They transfer the zone with an UpdateKey that may."
+                description: "Secondaries elsewhere that are told of each change, as address:port. They transfer the zone with an UpdateKey whose client is secondary."
                 items:
                   maxLength: 60
                   type: string

@@ -49,12 +49,13 @@ spec:
           spec:
             properties:
               client:
-                description: "The program that it is for: then the Secret has its settings, too, and the key may do what that program does and no more, unless grants say it."
+                description: "The program that it is for: then the Secret has its settings, too, and the key may do what that program does and no more, unless grants say it. A secondary changes nothing."
                 enum:
                 - cert-manager
                 - certbot
                 - external-dns
                 - kea
+                - secondary
                 type: string
               grants:
                 description: What it may change. All zones must be of one cluster.
@@ -107,7 +108,7 @@ spec:
                 pattern: "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"
                 type: string
               transfer:
-                description: "Whether it may transfer these zones, as secondaries must. Not set: external-dns may."
+                description: "Whether it may transfer these zones, as secondaries must. Not set: external-dns and a secondary may."
                 type: boolean
             required:
             - grants

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.zonekeeper.kubernetes.ApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Resources of Bindy's on a real API server, with the definitions that we give them. */
 @ExtendWith(ApiServer.Extension.class)
@@ -51,7 +53,7 @@ class BindyTest {
 
   @BeforeEach
   void itsDefinitions() throws Exception {
-    operator = new OperatorOnApi(api, "bindy");
+    operator = OperatorOnApi.everywhere(api, "bindy");
     operator.applyIn(
         "default",
         Files.readString(Repository.root().resolve("deploy/operator/bindy/definitions.yaml")));
@@ -82,8 +84,8 @@ class BindyTest {
   }
 
   @Test
-  void what_was_written_for_bindy_is_taken_as_it_is_and_comes_back_from_a_backup()
-      throws IOException {
+  void what_was_written_for_bindy_is_taken_as_it_is_and_comes_back_from_a_backup(
+      @TempDir Path folder) throws IOException {
     operator.apply(MANIFESTS);
     awaitOurs("Bind9Cluster", "prod", "/spec/primary/replicas", "2");
     awaitOurs("DNSZone", "shop", "/spec/clusterRef", "prod");
@@ -101,14 +103,18 @@ class BindyTest {
     awaitOurs("DNSZone", "shop", "/spec/clusterRef", "prod");
     operator.apply(MANIFESTS);
 
-    String backup = operator.allOf(THEIRS, "Bind9Cluster", "DNSZone", "CNAMERecord");
-    for (String one : new String[] {"CNAMERecord/www", "DNSZone/shop", "Bind9Cluster/prod"}) {
-      operator.deleteIn(
-          "bindy", THEIRS, one.substring(0, one.indexOf('/')), one.substring(one.indexOf('/') + 1));
-    }
+    Files.writeString(
+        folder.resolve("backup.yaml"),
+        operator.kubectl(
+            folder,
+            "get",
+            "-o",
+            "yaml",
+            "bind9clusters.bindy.firestoned.io,dnszones.bindy.firestoned.io,cnamerecords.bindy.firestoned.io"));
+    operator.kubectl(folder, "delete", "-f", "backup.yaml");
     awaitOurs("CNAMERecord", "www", "/spec/target", "");
     awaitOurs("Bind9Cluster", "prod", "/metadata/name", "");
-    operator.apply(backup);
+    operator.kubectl(folder, "apply", "-f", "backup.yaml");
     awaitOurs("CNAMERecord", "www", "/spec/target", "host.shop.example.");
     awaitOurs("Bind9Cluster", "prod", "/spec/primary/replicas", "2");
   }

@@ -21,17 +21,14 @@ final class CertbotTest {
   @Test
   void gets_a_certificate_while_the_leader_dies_and_renews_it_when_the_next_one_has_died()
       throws IOException {
-    Program.assumeInstalled("certbot");
-    assumeTrue(
-        Program.of("/usr/bin/python3", "-c", "import certbot_dns_rfc2136").run().exit() == 0,
-        "certbot's plugin for RFC 2136 is not installed");
+    assumeInstalled();
     LocalCluster cluster = EXTENSION.cluster();
     InetSocketAddress secondary = cluster.status().secondaries().getFirst().dnsAddress();
     Challenges challenges = new Challenges(secondary);
     try (Pebble pebble = Pebble.asking(secondary)) {
       ClientPage page = new ClientPage("certbot.md", cluster, folder);
       page.set("REQUESTS_CA_BUNDLE", pebble.certificate().toString());
-      configure(pebble);
+      configure(pebble, folder);
 
       page.run("key add");
       page.run("dns_rfc2136_secret");
@@ -54,8 +51,15 @@ final class CertbotTest {
     }
   }
 
+  static void assumeInstalled() {
+    Program.assumeInstalled("certbot");
+    assumeTrue(
+        Program.of("/usr/bin/python3", "-c", "import certbot_dns_rfc2136").run().exit() == 0,
+        "certbot's plugin for RFC 2136 is not installed");
+  }
+
   /** What is the machine's and not the page's: whom to ask, and where certificates are kept. */
-  private void configure(Pebble pebble) throws IOException {
+  static void configure(Pebble pebble, Path folder) throws IOException {
     Path settings = folder.resolve(".config/letsencrypt/cli.ini");
     Files.createDirectories(settings.getParent());
     Files.writeString(

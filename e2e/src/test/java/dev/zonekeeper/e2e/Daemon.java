@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A server that nobody here wrote. It runs in the foreground until it is closed. */
+/** A server that runs in the foreground until it is closed. */
 final class Daemon implements AutoCloseable {
   private final Process process;
   private final Path log;
@@ -33,6 +34,25 @@ final class Daemon implements AutoCloseable {
             .redirectOutput(log.toFile());
     builder.environment().putAll(environment);
     return new Daemon(builder.start(), log);
+  }
+
+  /** Starts a class of ours, or of the tests, as a process of its own. */
+  static Daemon java(
+      Path folder, Map<String, String> environment, Class<?> main, String... arguments)
+      throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                System.getProperty(
+                    "surefire.test.class.path", System.getProperty("java.class.path")),
+                main.getName()));
+    command.addAll(List.of(arguments));
+    return start(folder, environment, command);
   }
 
   /** What it has logged so far. */

@@ -1,6 +1,5 @@
 package dev.zonekeeper.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +38,7 @@ class DeclaredInstancesTest {
   @BeforeAll
   void twoZonesElsewhere(@TempDir Path folder) throws Exception {
     server = new BareServer(folder, "one.example", "two.example", "private.example");
-    operator = new OperatorOnApi(api, NAMESPACE);
+    operator = OperatorOnApi.in(api, NAMESPACE);
     operator.serverElsewhere(server);
     zone("one", "eu");
     zone("two", "us");
@@ -65,13 +63,7 @@ class DeclaredInstancesTest {
   }
 
   private static String instance(String name, String spec) {
-    return """
-    apiVersion: zonekeeper.dev/v1alpha1
-    kind: Bind9Instance
-    metadata: {name: %s}
-    spec: {%s}
-    """
-        .formatted(name, spec);
+    return OperatorOnApi.manifest("Bind9Instance", name, spec);
   }
 
   private static String ofRegion(String name, String more) {
@@ -82,14 +74,7 @@ class DeclaredInstancesTest {
   }
 
   private String configuration(String name) {
-    return new String(
-        Base64.getDecoder()
-            .decode(
-                operator
-                    .getIn(NAMESPACE, "v1", "Secret", name + "-configuration")
-                    .at("/data/named.conf")
-                    .asText()),
-        UTF_8);
+    return operator.secret(name + "-configuration", "named.conf");
   }
 
   private void awaitZones(String name, String... zones) {
@@ -144,7 +129,7 @@ class DeclaredInstancesTest {
                 .as(kind)
                 .isEqualTo(uid));
     operator.delete("Bind9Instance", "eu");
-    await().atMost(OperatorOnApi.SOON).until(() -> !isThere(operator.get("Bind9Instance", "eu")));
+    operator.awaitGone("Bind9Instance", "eu");
   }
 
   @Test

@@ -29,7 +29,7 @@ class DeclaredRecordsTest {
   @BeforeAll
   void aZoneElsewhere(@TempDir Path folder) throws Exception {
     server = new BareServer(folder, ZONE, "2.0.192.in-addr.arpa");
-    operator = new OperatorOnApi(api, "records");
+    operator = OperatorOnApi.in(api, "records");
     operator.serverElsewhere(server);
     operator.apply(
         """

@@ -1,9 +1,14 @@
 package dev.zonekeeper.e2e;
 
+import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.kubernetes.ApiServer;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,9 +48,7 @@ class DeclaredZonesTest {
             "sixth.example",
             "www.sixth.example",
             "seventh.example");
-    operator = new OperatorOnApi(api, "platform");
-    operator.namespace("shop");
-    operator.namespace("guest");
+    operator = OperatorOnApi.in(api, "platform", "shop", "guest");
     operator.serverElsewhere(server);
     operator.applyIn(
         null,
@@ -66,16 +69,6 @@ class DeclaredZonesTest {
   void close() {
     operator.close();
     server.close();
-  }
-
-  private static String manifest(String kind, String name, String spec) {
-    return """
-    apiVersion: zonekeeper.dev/v1alpha1
-    kind: %s
-    metadata: {name: %s}
-    spec: {%s}
-    """
-        .formatted(kind, name, spec);
   }
 
   private static String zone(String resource, String name) {
@@ -194,6 +187,25 @@ class DeclaredZonesTest {
                     .at("/status/zonesCount")
                     .asInt()
                 == 1);
+  }
+
+  @Test
+  void a_namespace_that_is_not_watched_is_left_alone_and_cannot_be_read() {
+    operator.namespace("apart");
+    String record = manifest("ARecord", "seen", "name: a, ipv4Addresses: [192.0.2.1]");
+
+    operator.applyIn("apart", record);
+    operator.applyIn("guest", record);
+
+    operator.awaitReasonIn("guest", "ARecord", "seen", "NotSelected");
+    assertThat(operator.getIn("apart", "ARecord", "seen").has("status")).isFalse();
+    try (KubernetesClient its =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(operator.kubeconfig("platform-operator")))
+            .build()) {
+      assertThatThrownBy(() -> its.secrets().inNamespace("apart").list())
+          .hasMessageContaining("forbidden");
+    }
   }
 
   @Test

@@ -1,10 +1,13 @@
 package dev.zonekeeper.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.TemplateCommand;
 import dev.zonekeeper.kubernetes.ApiServer;
 import dev.zonekeeper.operator.OperatorSettings;
 import dev.zonekeeper.operator.ZonekeeperOperator;
@@ -16,37 +19,63 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An operator in this process, on a real API server with its definitions, and who uses it. */
+/**
+ * An operator in this process with the rights of its chart, on a real API server with its
+ * definitions, and who uses it.
+ */
 final class OperatorOnApi implements AutoCloseable {
   static final Duration SOON = Duration.ofSeconds(30);
+
   private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Config config;
+  private final ApiServer server;
   private final KubernetesClient client;
   private final String namespace;
+  private final Set<String> watched;
+  private volatile Duration ahead = Duration.ZERO;
   private ZonekeeperOperator operator;
 
-  /** Begins in a namespace of its own. */
-  OperatorOnApi(ApiServer server, String namespace) throws Exception {
+  /** Begins in a namespace of its own, and looks after that and these others alone. */
+  static OperatorOnApi in(ApiServer server, String namespace, String... others) throws IOException {
+    return new OperatorOnApi(
+        server,
+        namespace,
+        Stream.concat(Stream.of(namespace), Stream.of(others)).collect(Collectors.toSet()));
+  }
+
+  /** The same for all namespaces, with whatever other tests have left there. */
+  static OperatorOnApi everywhere(ApiServer server, String namespace) throws IOException {
+    return new OperatorOnApi(server, namespace, Set.of());
+  }
+
+  private OperatorOnApi(ApiServer server, String namespace, Set<String> watched)
+      throws IOException {
+    this.server = server;
     this.namespace = namespace;
-    this.config = Config.fromKubeconfig(server.kubeconfig(server.token()));
+    this.watched = watched;
     this.client =
         new KubernetesClientBuilder()
-            .withConfig(config)
+            .withConfig(Config.fromKubeconfig(server.kubeconfig(server.token())))
             .withHttpClientFactory(new JdkHttpClientFactory())
             .build();
     try (Stream<Path> definitions = Files.list(Repository.root().resolve("deploy/operator/crds"))) {
@@ -59,7 +88,86 @@ final class OperatorOnApi implements AutoCloseable {
         .ignoreExceptions()
         .until(() -> Kinds.all().stream().allMatch(kind -> client.resources(kind).list() != null));
     namespace(namespace);
+    watched.forEach(this::namespace);
+    applyIn(null, chart("{}"));
     start();
+  }
+
+  /** What the chart makes for this operator, with more values. */
+  String chart(String values) throws IOException {
+    Path file = Files.writeString(Files.createTempFile("values", ".yaml"), values);
+    try {
+      TemplateCommand chart =
+          new Helm(Repository.root().resolve("deploy/operator"))
+              .template()
+              .withName(namespace)
+              .withNamespace(namespace)
+              .withKubeVersion("1.31.0")
+              .skipCrds()
+              .withValuesFile(file)
+              .set("image.repository", "zonekeeper");
+      int number = 0;
+      for (String one : watched) {
+        chart.set("watchNamespaces[%d]".formatted(number++), one);
+      }
+      return chart.call();
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  /** That of a service account of the namespace. */
+  String kubeconfig(String account) {
+    String answer =
+        client.raw(
+            "/api/v1/namespaces/%s/serviceaccounts/%s/token".formatted(namespace, account),
+            "POST",
+            Map.of("spec", Map.of()));
+    return server.kubeconfig(
+        client
+            .getKubernetesSerialization()
+            .unmarshal(answer, JsonNode.class)
+            .at("/status/token")
+            .asText());
+  }
+
+  /** Runs {@code kubectl} in the namespace; the folder is its home. */
+  String kubectl(Path folder, String... arguments) throws IOException {
+    Path kubeconfig =
+        Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig(server.token()));
+    List<String> command =
+        new ArrayList<>(
+            List.of(Program.assumeBuilt("kubectl").toString(), "--namespace=" + namespace));
+    command.addAll(List.of(arguments));
+    return Program.of(command)
+        .in(folder)
+        .with("HOME", folder.toString())
+        .with("KUBECONFIG", kubeconfig.toString())
+        .run()
+        .expect(0)
+        .out();
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  /** The operator's clock goes on from there. */
+  void setClock(Instant now) {
+    ahead = Duration.between(Instant.now(), now);
+  }
+
+  /** Has the operator look at a resource. */
+  void touch(String kind, String name) {
+    var _ =
+        client
+            .genericKubernetesResources(OURS, kind)
+            .inNamespace(namespace)
+            .withName(name)
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\": {\"annotations\": {\"touched\": \"%s\"}}}"
+                    .formatted(UUID.randomUUID()));
   }
 
   void namespace(String name) {
@@ -73,9 +181,9 @@ final class OperatorOnApi implements AutoCloseable {
     operator =
         new ZonekeeperOperator(
             new OperatorSettings(
-                "operator-0", "default", "zonekeeper:test", Set.of(), Optional.empty()),
-            config,
-            InstantSource.system());
+                "operator-0", namespace, "zonekeeper:test", watched, Optional.empty()),
+            Config.fromKubeconfig(kubeconfig(namespace + "-operator")),
+            () -> Instant.now().plus(ahead));
     operator.start();
   }
 
@@ -85,6 +193,17 @@ final class OperatorOnApi implements AutoCloseable {
 
   KubernetesClient client() {
     return client;
+  }
+
+  /** A resource of ours; {@code spec} is what stands between its braces. */
+  static String manifest(String kind, String name, String spec) {
+    return """
+    apiVersion: zonekeeper.dev/v1alpha1
+    kind: %s
+    metadata: {name: %s}
+    spec: {%s}
+    """
+        .formatted(kind, name, spec);
   }
 
   /** Applies manifests as {@code kubectl} does. */
@@ -98,6 +217,7 @@ final class OperatorOnApi implements AutoCloseable {
     for (HasMetadata object : objects(yaml)) {
       var _ =
           (where == null ? client.resource(object) : client.resource(object).inNamespace(where))
+              .fieldManager("somebody")
               .forceConflicts()
               .serverSideApply();
     }
@@ -144,7 +264,7 @@ final class OperatorOnApi implements AutoCloseable {
   }
 
   private List<HasMetadata> objects(String yaml) {
-    return client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).items();
+    return client.load(new ByteArrayInputStream(yaml.getBytes(UTF_8))).items();
   }
 
   /** What the API server says against a manifest. */
@@ -178,23 +298,18 @@ final class OperatorOnApi implements AutoCloseable {
     return getIn(where, OURS, kind, name);
   }
 
-  /** What {@code kubectl get -o yaml} has of these kinds. */
-  String allOf(String group, String... kinds) {
-    StringBuilder all = new StringBuilder();
-    for (String kind : kinds) {
-      client
-          .genericKubernetesResources(group, kind)
-          .inNamespace(namespace)
-          .list()
-          .getItems()
-          .forEach(one -> {
-            one.getMetadata().setManagedFields(null); // kubectl does not show them
-            one.getMetadata().setUid(null);
-            one.getMetadata().setResourceVersion(null);
-            all.append("---\n").append(client.getKubernetesSerialization().asYaml(one));
-          });
-    }
-    return all.toString();
+  /** What a Secret of the namespace has under a key; empty if that is not there. */
+  String secret(String name, String key) {
+    return new String(
+        Base64.getDecoder()
+            .decode(getIn(namespace, "v1", "Secret", name).path("data").path(key).asText()),
+        UTF_8);
+  }
+
+  void awaitGone(String kind, String name) {
+    await(kind + " " + name + " is gone")
+        .atMost(SOON)
+        .until(() -> !get(kind, name).has("metadata"));
   }
 
   /** Missing if it is not there. */

@@ -54,7 +54,7 @@ final class OperatorPageTest {
     }
   }
 
-  /** The examples of docs/operator/keys.md, and one for Kea. */
+  /** The examples of docs/operator/keys.md. */
   private void programsTakeTheirSettings(PageShell shell) throws IOException {
     String keys = String.join("---\n", PageShell.blocks("docs/operator/keys.md", "yaml"));
     shell
@@ -62,11 +62,6 @@ final class OperatorPageTest {
             """
             kubectl -n $NAMESPACE apply -f - <<'END'
             %s
-            ---
-            apiVersion: zonekeeper.dev/v1alpha1
-            kind: UpdateKey
-            metadata: {name: kea}
-            spec: {client: kea, grants: [{zoneRef: example}]}
             END
             kubectl -n $NAMESPACE wait --for=condition=Ready --timeout=1m updatekey --all
             kubectl -n $NAMESPACE create service clusterip shop --tcp=80
@@ -91,10 +86,23 @@ final class OperatorPageTest {
     shell
         .run(
             """
-            (umask 077; { echo '{"DhcpDdns":'; kubectl -n $NAMESPACE get secret kea \
-              -o jsonpath='{.data.kea-dhcp-ddns\\.json}' | base64 -d; echo '}'; } >kea.conf)
-            KEA_LOCKFILE_DIR=. KEA_PIDFILE_DIR=. kea-dhcp-ddns -t kea.conf
-            """,
+            secret() { kubectl -n $NAMESPACE get secret certificates -o jsonpath="{.data.$1}" | base64 -d; }
+            cat >certificate.yaml <<END
+            $(secret 'issuer\\.yaml' | sed "s/demo-rw.$NAMESPACE.svc/$RW/; s/^metadata:/&\\n  namespace: web/")
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: certificates, namespace: web}
+            stringData: {secret: "$(secret secret)"}
+            ---
+            apiVersion: cert-manager.io/v1
+            kind: Certificate
+            metadata: {name: example, namespace: web}
+            spec: {secretName: example, issuerRef: {name: certificates}, dnsNames: [example.com]}
+            END
+            timeout 60 '%s' certificate.yaml $RO:53 1
+            """
+                .formatted(Program.assumeBuilt("cert-manager-solver")),
             "")
         .expect(0);
   }

@@ -160,7 +160,8 @@ final class ControlPlane implements AutoCloseable {
             "--token-auth-file=" + folder.resolve("tokens"),
             "--authorization-mode=RBAC",
             "--disable-admission-plugins=ServiceAccount",
-            "--service-cluster-ip-range=10.0.0.0/24");
+            // Of this machine, so that a test can answer at the address of a Service.
+            "--service-cluster-ip-range=127.53.0.0/16");
     Awaitility.await("the API server; see " + folder)
         .atMost(START)
         .pollInterval(Duration.ofMillis(100))

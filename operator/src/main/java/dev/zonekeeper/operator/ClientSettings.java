@@ -3,6 +3,7 @@ package dev.zonekeeper.operator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.config.ZoneFileName;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.operator.resource.UpdateKeySpec.Client;
 import java.util.Base64;
@@ -44,6 +45,7 @@ record ClientSettings(
               case CERT_MANAGER -> Map.of("issuer.yaml", issuer());
               case CERTBOT -> Map.of("certbot.ini", certbot());
               case KEA -> Map.of("kea-dhcp-ddns.json", kea());
+              case SECONDARY -> Map.of("named.conf", secondary());
             }));
     return data;
   }
@@ -80,18 +82,40 @@ record ClientSettings(
     return variables;
   }
 
-  /** The solver's part of an Issuer; its Secret is this one. */
+  /**
+   * For the namespace of this Secret, which it names. In quotes: YAML takes some names for numbers.
+   */
   private String issuer() {
     return """
-    rfc2136:
-      nameserver: %s:53
-      tsigKeyName: %s
-      tsigAlgorithm: %s
-      tsigSecretSecretRef:
-        name: %s
-        key: secret
+    apiVersion: cert-manager.io/v1
+    kind: Issuer
+    metadata:
+      name: "%4$s"
+    spec:
+      acme:
+        server: https://acme-v02.api.letsencrypt.org/directory
+        privateKeySecretRef:
+          name: "%4$s-account"
+        solvers:
+          - dns01:
+              rfc2136:
+                nameserver: %1$s:53
+                tsigKeyName: "%2$s"
+                tsigAlgorithm: %3$s
+                tsigSecretSecretRef:
+                  name: "%4$s"
+                  key: secret
     """
         .formatted(host, name(), algorithm(""), secretName);
+  }
+
+  /** What BIND needs beside its options. */
+  private String secondary() {
+    return zones.stream()
+        .map(zone ->
+            "zone \"%s\" { type secondary; file \"%s.zone\"; primaries { %s key \"%s\"; }; };\n"
+                .formatted(text(zone), ZoneFileName.of(zone), address, name()))
+        .collect(Collectors.joining("", key.statement(), ""));
   }
 
   private String certbot() {

@@ -15,6 +15,9 @@ import org.xbill.DNS.Type;
 final class Rights {
   private static final Use ANY = new Use(List.of(), List.of(), false);
 
+  /** A key without a rule for any zone would transfer all of them. The root is in no zone here. */
+  private static final String NOTHING = "name . TXT";
+
   private Rights() {}
 
   /**
@@ -31,6 +34,7 @@ final class Rights {
       case EXTERNAL_DNS -> new Use(List.of(), List.of("A", "AAAA", "CNAME", "TXT"), true);
       case CERT_MANAGER, CERTBOT -> new Use(List.of("_acme-challenge"), List.of("TXT"), false);
       case KEA -> new Use(List.of(), List.of("A", "AAAA", "PTR", "DHCID"), false);
+      case SECONDARY -> new Use(List.of(), List.of(), true);
     };
   }
 
@@ -40,6 +44,9 @@ final class Rights {
    * @throws IllegalArgumentException a name is not in the zone, or a type is unknown
    */
   static List<ClusterFile.Grant> of(Grant grant, Optional<Client> client, Name zone) {
+    if (client.equals(Optional.of(Client.SECONDARY))) {
+      return List.of(new ClusterFile.Grant(zone, NOTHING));
+    }
     Use use = client.map(Rights::use).orElse(ANY);
     List<String> types = orElse(grant.types(), use.types);
     for (String type : types) {

@@ -29,9 +29,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -47,11 +45,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private static final String OF_KEY = "zonekeeper.dev/update-key";
 
   private static final Duration SOON = Duration.ofSeconds(1);
-  private static final Duration OVERLAP = Duration.ofDays(1);
   private static final Duration LOOK = Duration.ofHours(1);
-
-  /** Before the number of a key that is not the first; no resource has it in its name. */
-  private static final String ROTATED = "_";
 
   private final Resources resources;
   private final Clusters clusters;
@@ -210,37 +204,37 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       throw new NotReady(
           "External", "somebody else runs the server of these zones, and makes its keys");
     }
-    Names names = names(key);
+    Rotation names = Rotation.of(key, clock.instant());
     UpdateKeyStatus next =
         new UpdateKeyStatus(
             key.getStatus() == null ? null : key.getStatus().conditions(),
             key.getMetadata().getGeneration(),
-            names.now,
+            names.now(),
             purpose.place.path(),
             secretName,
-            names.since.toString(),
-            names.before.orElse(null));
+            names.since().toString(),
+            names.before().orElse(null));
     if (was.isEmpty() || !was.get().equals(purpose.place)) {
       note(key, context, next); // whoever deletes it must know where it is, from the beginning
     }
     ClusterWishes wishes = clusters.wishes(purpose.place);
     boolean transfers = Rights.transfers(key.getSpec()) && !purpose.grants.isEmpty();
     TsigKey secret =
-        wishes.clientKey(name(names.now)).orElseGet(() -> TsigKey.generate(names.now, random));
+        wishes.clientKey(name(names.now())).orElseGet(() -> TsigKey.generate(names.now(), random));
     wishes.clientKey(secret, purpose.grants, transfers);
-    if (names.before.isPresent()) {
-      Optional<TsigKey> before = wishes.clientKey(name(names.before.get()));
+    if (names.before().isPresent()) {
+      Optional<TsigKey> before = wishes.clientKey(name(names.before().get()));
       if (before.isPresent()) {
         wishes.clientKey(before.get(), purpose.grants, transfers);
       }
     }
-    if (names.gone.isPresent()) {
-      wishes.withoutClientKey(name(names.gone.get()));
+    if (names.gone().isPresent()) {
+      wishes.withoutClientKey(name(names.gone().get()));
     }
     if (purpose.missing.isPresent()) {
       throw purpose.missing.get();
     }
-    checkTimes(key.getSpec());
+    Rotation.check(key.getSpec());
     checkOwn(key, secretName);
     NameServer server = new NameServer(clusters.updates(purpose.place), Optional.of(secret));
     // Who finds the Secret can use the key at once.
@@ -271,7 +265,29 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
             next.secretName(),
             next.rotatedAt(),
             next.previousKeyName());
-    return statuses.next(key, ready).rescheduleAfter(LOOK);
+    tell(key, names);
+    Duration due =
+        names.due(key.getSpec()).map(then -> Duration.between(clock.instant(), then)).orElse(LOOK);
+    return statuses
+        .next(key, ready)
+        .rescheduleAfter(
+            Duration.ofMillis(Math.clamp(due.toMillis(), SOON.toMillis(), LOOK.toMillis())));
+  }
+
+  private void tell(UpdateKey key, Rotation names) {
+    names.gone().ifPresent(gone -> tellRevoked(key, gone));
+    if (!names.now().equals(key.getStatus().keyName())) {
+      events.tell(
+          key,
+          false,
+          "KeyRotated",
+          "the Secret has key %s now; %s is taken, too, until the overlap ends"
+              .formatted(names.now(), key.getStatus().keyName()));
+    }
+  }
+
+  private void tellRevoked(UpdateKey key, String name) {
+    events.tell(key, false, "KeyRevoked", "the cluster takes key %s no more".formatted(name));
   }
 
   private static void note(UpdateKey key, Context<UpdateKey> context, UpdateKeyStatus status) {
@@ -281,77 +297,12 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     key.setStatus(status);
   }
 
-  /** Two keys are taken at most: the one before must be gone when the next one comes. */
-  private static void checkTimes(UpdateKeySpec spec) throws NotReady {
-    if (spec.rotateAfter() != null
-        && spec.overlap() != null
-        && duration(spec.overlap()).compareTo(duration(spec.rotateAfter())) > 0) {
-      throw new NotReady(
-          "Invalid",
-          "overlap: expected at most rotateAfter, which is %s, found %s"
-              .formatted(spec.rotateAfter(), spec.overlap()));
-    }
-  }
-
   private static String host(Place place) {
     return "%s-rw.%s.svc".formatted(place.name(), place.namespace());
   }
 
   private static Name name(String text) {
     return ClusterFile.domain(text);
-  }
-
-  /**
-   * What the keys are called: a new one has a new name, so that both can be taken for a time.
-   *
-   * @param since when the one that holds now was made
-   * @param before the one before, while it is taken
-   * @param gone the one before, when it is not to be taken any more
-   */
-  private record Names(String now, Instant since, Optional<String> before, Optional<String> gone) {}
-
-  private Names names(UpdateKey key) {
-    UpdateKeyStatus status = key.getStatus();
-    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    if (status == null || status.keyName() == null) {
-      return new Names(name(key, 1), now, Optional.empty(), Optional.empty());
-    }
-    Instant since = Instant.parse(status.rotatedAt());
-    Optional<String> before = Optional.ofNullable(status.previousKeyName());
-    boolean isOver = isPast(since, key.getSpec().overlap(), OVERLAP, now);
-    // Two are taken at most, and each for as long as was promised.
-    if (isPast(since, key.getSpec().rotateAfter(), null, now) && (before.isEmpty() || isOver)) {
-      return new Names(
-          name(key, number(status.keyName()) + 1), now, Optional.of(status.keyName()), before);
-    }
-    return new Names(
-        status.keyName(), since, before.filter(_ -> !isOver), before.filter(_ -> isOver));
-  }
-
-  /** Of this namespace's resource and no other. */
-  private static String name(UpdateKey key, int number) {
-    return "%s%s.%s"
-        .formatted(
-            key.getMetadata().getName(),
-            number == 1 ? "" : ROTATED + number,
-            key.getMetadata().getNamespace());
-  }
-
-  private static int number(String keyName) {
-    String resource = keyName.substring(0, keyName.lastIndexOf('.'));
-    int at = resource.lastIndexOf(ROTATED);
-    return at < 0 ? 1 : Integer.parseInt(resource.substring(at + 1));
-  }
-
-  private static boolean isPast(Instant since, String limit, Duration otherwise, Instant now) {
-    Duration age = limit == null ? otherwise : duration(limit);
-    return age != null && !since.plus(age).isAfter(now);
-  }
-
-  private static Duration duration(String text) {
-    return Duration.of(
-        Long.parseLong(text.substring(0, text.length() - 1)),
-        text.endsWith("d") ? ChronoUnit.DAYS : ChronoUnit.HOURS);
   }
 
   /**
@@ -445,6 +396,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     Optional<Place> place = placeWas(key);
     if (place.isPresent()) {
       takeAway(key, place.get());
+      tellRevoked(key, key.getStatus().keyName());
     }
     return DeleteControl.defaultDelete();
   }
@@ -458,7 +410,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     try {
       ClusterWishes wishes = clusters.wishes(place);
       withoutKey(wishes, status.keyName());
-      withoutKey(wishes, name(key, number(status.keyName()) + 1)); // half made
+      withoutKey(wishes, Rotation.after(key, status.keyName())); // half made
       if (status.previousKeyName() != null) {
         withoutKey(wishes, status.previousKeyName());
       }

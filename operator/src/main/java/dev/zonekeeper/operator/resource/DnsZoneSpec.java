@@ -58,7 +58,7 @@ public record DnsZoneSpec(
         List<Selected> bind9InstancesFrom,
     @Size(max = 16)
         @JsonPropertyDescription(
-            "Secondaries elsewhere that are told of each change, as address:port. They transfer the zone with an UpdateKey that may.")
+            "Secondaries elsewhere that are told of each change, as address:port. They transfer the zone with an UpdateKey whose client is secondary.")
         List<@Size(max = 60) String> alsoNotify,
     @JsonPropertyDescription(
             "What the zone begins with: the content of one that exists. Read once, when the zone is made.")

@@ -20,10 +20,10 @@ public record UpdateKeySpec(
         @JsonPropertyDescription("What it may change. All zones must be of one cluster.")
         List<Grant> grants,
     @JsonPropertyDescription(
-            "Whether it may transfer these zones, as secondaries must. Not set: external-dns may.")
+            "Whether it may transfer these zones, as secondaries must. Not set: external-dns and a secondary may.")
         Boolean transfer,
     @JsonPropertyDescription(
-            "The program that it is for: then the Secret has its settings, too, and the key may do what that program does and no more, unless grants say it.")
+            "The program that it is for: then the Secret has its settings, too, and the key may do what that program does and no more, unless grants say it. A secondary changes nothing.")
         Client client,
     @Pattern(ApiGroup.OBJECT_PATTERN)
         @JsonPropertyDescription("The Secret that the operator makes. Not set: named as this.")
@@ -45,7 +45,9 @@ public record UpdateKeySpec(
     @JsonProperty("certbot")
     CERTBOT,
     @JsonProperty("kea")
-    KEA
+    KEA,
+    @JsonProperty("secondary")
+    SECONDARY
   }
 
   /** What a key may change in a zone. */

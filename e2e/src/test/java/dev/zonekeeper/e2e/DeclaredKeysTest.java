@@ -1,0 +1,274 @@
+package dev.zonekeeper.e2e;
+
+import static dev.zonekeeper.e2e.OperatorOnApi.SOON;
+import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.dns.TsigKey;
+import dev.zonekeeper.e2e.UpdateClient.Step;
+import dev.zonekeeper.kubernetes.ApiServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys as resources, at a real member, and in the hands of the programs that they are for. */
+@ExtendWith(ApiServer.Extension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeclaredKeysTest {
+  private static final String ZONE = "example.com";
+  private static final String REVERSE = "2.0.192.in-addr.arpa";
+  private static final String DONE = "status: NOERROR";
+  private static final String REFUSED = "status: REFUSED";
+
+  private final ApiServer api;
+  private OperatorOnApi operator;
+  private MemberWithoutNode member;
+
+  DeclaredKeysTest(ApiServer api) {
+    this.api = api;
+  }
+
+  @BeforeAll
+  void aClusterWithTwoZones(@TempDir Path folder) throws IOException {
+    operator = OperatorOnApi.in(api, "keys");
+    member = new MemberWithoutNode(operator, "demo", folder);
+    operator.apply(
+        manifest("DNSZone", "example", "zoneName: %s, clusterRef: demo".formatted(ZONE)),
+        manifest("DNSZone", "reverse", "zoneName: %s, clusterRef: demo".formatted(REVERSE)));
+    operator.awaitReason("DNSZone", "example", "Served");
+    operator.awaitReason("DNSZone", "reverse", "Served");
+  }
+
+  @AfterAll
+  void close() {
+    operator.close();
+    if (member != null) {
+      member.close();
+    }
+  }
+
+  /** Declares one, and takes it from its Secret. */
+  private UpdateKey key(String name, String spec) {
+    operator.apply(manifest("UpdateKey", name, spec));
+    operator.awaitReason("UpdateKey", name, "Known");
+    return inSecret(name);
+  }
+
+  private UpdateKey inSecret(String name) {
+    return new UpdateKey(TsigKey.parse(operator.secret(name, "update.key")).getFirst());
+  }
+
+  /** What nsupdate says to a new record. */
+  private String add(UpdateKey key, String zone, String name, String type) {
+    return UpdateClient.NSUPDATE_TCP
+        .send(
+            member.address(),
+            zone,
+            key,
+            List.of(new Step.Add(name + "." + zone, 60, type, "192.0.2.1")))
+        .printed();
+  }
+
+  private void awaitAdding(UpdateKey key, String name, String words) {
+    await().atMost(SOON).untilAsserted(() -> assertThat(add(key, ZONE, name, "A")).contains(words));
+  }
+
+  private String transfer(UpdateKey key, String zone) {
+    return Program.of(
+            "dig", "-y", key.asArgument(), "@" + member.address().getHostString(), zone, "AXFR")
+        .run()
+        .out();
+  }
+
+  @Test
+  void a_key_changes_what_its_grants_name_and_nothing_else() {
+    String grant = "grants: [{zoneRef: example, subdomains: [%s], types: [A]}]";
+
+    UpdateKey key = key("lab", grant.formatted("lab"));
+
+    awaitAdding(key, "one.lab", DONE);
+    assertThat(add(key, ZONE, "one.lab", "TXT")).contains(REFUSED);
+    assertThat(add(key, ZONE, "office", "A")).contains(REFUSED);
+    assertThat(add(key, REVERSE, "one.lab", "A")).contains(REFUSED);
+    assertThat(transfer(key, ZONE)).contains("Transfer failed");
+
+    operator.apply(manifest("UpdateKey", "lab", grant.formatted("office")));
+
+    awaitAdding(key, "office", DONE);
+    assertThat(add(key, ZONE, "two.lab", "A")).contains(REFUSED);
+  }
+
+  @Test
+  void a_key_that_is_deleted_is_refused_and_what_it_wrote_stays() {
+    UpdateKey key = key("gone", "grants: [{zoneRef: example}]");
+    awaitAdding(key, "gone", DONE);
+
+    operator.delete("UpdateKey", "gone");
+
+    awaitAdding(key, "gone", "BADKEY");
+    member.awaitAnswer("gone." + ZONE, "A", "192.0.2.1");
+    operator.awaitEvent("gone", "KeyRevoked", "gone.keys");
+  }
+
+  @Test
+  void a_key_is_replaced_when_it_is_due_and_both_are_taken_until_the_overlap_ends() {
+    UpdateKey first = key("turning", "grants: [{zoneRef: example}], rotateAfter: 30d, overlap: 2h");
+
+    comeCloseTo(Duration.ofDays(30));
+
+    await().atMost(SOON).until(() -> !inSecret("turning").secret().equals(first.secret()));
+    UpdateKey second = inSecret("turning");
+    awaitAdding(second, "turning", DONE);
+    assertThat(add(first, ZONE, "turning", "A")).contains(DONE);
+    operator.awaitEvent("turning", "KeyRotated", second.name());
+
+    comeCloseTo(Duration.ofHours(2));
+
+    awaitAdding(first, "turning", "BADKEY");
+    assertThat(add(second, ZONE, "turning", "A")).contains(DONE);
+    operator.awaitEvent("turning", "KeyRevoked", first.name());
+  }
+
+  /**
+   * The operator looks at the key a moment before it has this age, and has to come back by itself.
+   */
+  private void comeCloseTo(Duration age) {
+    Instant made =
+        Instant.parse(operator.get("UpdateKey", "turning").at("/status/rotatedAt").asText());
+    operator.setClock(made.plus(age).minusSeconds(1));
+    operator.touch("UpdateKey", "turning");
+  }
+
+  @Test
+  void a_secret_that_is_spoilt_or_deleted_comes_back_with_the_same_key() {
+    key("mended", "grants: [{zoneRef: example}]");
+    String statement = operator.secret("mended", "update.key");
+
+    operator.apply(
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: mended}
+        stringData: {update.key: spoilt}
+        """);
+    await().atMost(SOON).until(() -> operator.secret("mended", "update.key").equals(statement));
+
+    operator.deleteIn("keys", "v1", "Secret", "mended");
+    await().atMost(SOON).until(() -> operator.secret("mended", "update.key").equals(statement));
+  }
+
+  @Test
+  void a_secret_of_somebody_else_stays_as_it_is() {
+    operator.apply(
+        manifest(
+            "UpdateKey", "thief", "grants: [{zoneRef: example}], secretName: demo-cluster-key"));
+
+    operator.awaitEvent("thief", "SecretTaken", "demo-cluster-key");
+    assertThat(operator.secret("demo-cluster-key", "update.key")).isEmpty();
+  }
+
+  @Test
+  void a_secondary_elsewhere_gets_its_zones_and_no_other_and_changes_nothing(@TempDir Path folder)
+      throws IOException {
+    UpdateKey key = key("abroad", "client: secondary, grants: [{zoneRef: example}]");
+    int port = FreePorts.block(1);
+    Files.writeString(
+        folder.resolve("named.conf"),
+        """
+        options { pid-file none; session-keyfile none; listen-on port %d { 127.0.0.1; }; listen-on-v6 { none; }; recursion no; };
+        controls { };
+        %s
+        """
+            .formatted(port, operator.secret("abroad", "named.conf")));
+
+    try (Daemon named =
+        Daemon.start(folder, Map.of(), List.of("named", "-g", "-n", "1", "-c", "named.conf"))) {
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(named.toString()).contains("Transfer status: success"));
+    }
+    assertThat(transfer(key, REVERSE)).contains("Transfer failed");
+    assertThat(add(key, ZONE, "abroad", "TXT")).contains(REFUSED);
+  }
+
+  @Test
+  void certbot_gets_a_certificate_with_its_file(@TempDir Path folder) throws IOException {
+    CertbotTest.assumeInstalled();
+    UpdateKey key = key("certbot", "client: certbot, grants: [{zoneRef: example}]");
+    Path file =
+        Files.writeString(folder.resolve("certbot.ini"), operator.secret("certbot", "certbot.ini"));
+
+    try (Pebble pebble = Pebble.asking(member.address())) {
+      CertbotTest.configure(pebble, folder);
+      Program.of(
+              "certbot",
+              "certonly",
+              "--dns-rfc2136",
+              "--dns-rfc2136-credentials=" + file,
+              "--dns-rfc2136-propagation-seconds=0",
+              "-d",
+              ZONE)
+          .with("HOME", folder.toString())
+          .with("REQUESTS_CA_BUNDLE", pebble.certificate().toString())
+          .within(Duration.ofMinutes(2))
+          .run()
+          .expect(0);
+    }
+
+    assertThat(Certificate.read(folder.resolve("live/example.com/cert.pem")).names())
+        .containsExactly(ZONE);
+    assertThat(add(key, ZONE, "certbot", "TXT")).contains(REFUSED);
+  }
+
+  @Test
+  void kea_gives_a_lease_its_names_with_its_block(@TempDir Path folder) throws IOException {
+    Program.assumeInstalled("kea-dhcp-ddns");
+    key("kea", "client: kea, grants: [{zoneRef: example}, {zoneRef: reverse}]");
+    int port = FreePorts.block(1);
+    ObjectNode block = (ObjectNode) ChartRelease.yaml(operator.secret("kea", "kea-dhcp-ddns.json"));
+    Files.writeString(
+        folder.resolve("kea.conf"), "{\"DhcpDdns\": %s}".formatted(block.put("port", port)));
+    // What a DHCP server tells D2 of a lease, behind its length.
+    byte[] lease =
+        """
+        {"change-type": 0, "forward-change": true, "reverse-change": true, "fqdn": "laptop.example.com.",
+         "ip-address": "192.0.2.7", "dhcid": "000101%s", "lease-expires-on": "20990101000000",
+         "lease-length": 3600, "use-conflict-resolution": true}
+        """
+            .formatted("AB".repeat(32))
+            .getBytes(UTF_8);
+
+    try (Daemon d2 =
+            Daemon.start(
+                folder,
+                Map.of("KEA_PIDFILE_DIR", ".", "KEA_LOCKFILE_DIR", "."),
+                List.of("/usr/sbin/kea-dhcp-ddns", "-c", "kea.conf"));
+        Wire.Udp server =
+            new Wire.Udp(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(d2.toString()).contains("DHCP_DDNS_STARTED"));
+      server.send(
+          ByteBuffer.allocate(lease.length + 2).putShort((short) lease.length).put(lease).array());
+
+      member.awaitAnswer("laptop." + ZONE, "A", "192.0.2.7");
+      member.awaitAnswer("7." + REVERSE, "PTR", "laptop.example.com.");
+    }
+  }
+}
