@@ -10,6 +10,15 @@ image:
   # Names of Secrets of the namespace.
   pullSecrets: []
 
+# A first Bind9Cluster. It stays when the release is uninstalled, and when it is no longer named here.
+cluster:
+  # Empty: none.
+  name: ""
+  # One that is there. Empty: that of the release.
+  namespace: ""
+  # As in docs/operator/clusters.md.
+  spec: {}
+
 # One acts, the others wait to take its place. DNS works while none runs.
 replicas: 2
 

@@ -59,11 +59,10 @@ final class HelmProgram {
 
   private void upgrade(String name, Path chart, Path kubeconfig) {
     UpgradeCommand upgrade = new Helm(chart).upgrade();
-    upgrade
-        .withName(name)
-        .withNamespace(options.get("--namespace"))
-        .withKubeConfig(kubeconfig)
-        .withValuesFile(Path.of(options.get("--values")));
+    upgrade.withName(name).withNamespace(options.get("--namespace")).withKubeConfig(kubeconfig);
+    if (options.containsKey("--values")) {
+      upgrade.withValuesFile(Path.of(options.get("--values")));
+    }
     if (options.containsKey("--install")) {
       upgrade.install();
     }

@@ -71,6 +71,18 @@ final class ReadmeTest {
     return !outcome.err().contains("SERVFAIL");
   }
 
+  /** {@link OperatorPageTest} runs them. */
+  @Test
+  void the_commands_for_the_operator_are_those_of_its_page() throws IOException {
+    List<String> blocks =
+        PageShell.blocks("README.md").stream()
+            .dropWhile(block -> !block.contains("deploy/operator"))
+            .toList();
+
+    assertThat(blocks).hasSize(4);
+    assertThat(PageShell.blocks("docs/operator/README.md")).containsSubsequence(blocks);
+  }
+
   @Test
   void commands_are_found_in_console_blocks_alone() {
     List<String> readme =
