@@ -168,6 +168,11 @@ spec:
                   required:
                   - hostname
                   type: object
+                  x-kubernetes-validations:
+                  - message: "ipv4Address: expected an IPv4 address such as 192.0.2.53"
+                    rule: '!has(self.ipv4Address) || (isIP(self.ipv4Address) && ip(self.ipv4Address).family() == 4)'
+                  - message: "ipv6Address: expected an IPv6 address such as 2001:db8::53"
+                    rule: '!has(self.ipv6Address) || (isIP(self.ipv6Address) && ip(self.ipv6Address).family() == 6)'
                 maxItems: 64
                 type: array
               recordsFrom:

@@ -47,7 +47,7 @@ class DeclaredKeysTest {
   @BeforeAll
   void aClusterWithTwoZones(@TempDir Path folder) throws IOException {
     operator = OperatorOnApi.in(api, "keys");
-    member = new MemberWithoutNode(operator, "demo", folder);
+    member = MemberWithoutNode.ofDemo(operator, folder);
     operator.apply(
         manifest("DNSZone", "example", "zoneName: %s, clusterRef: demo".formatted(ZONE)),
         manifest("DNSZone", "reverse", "zoneName: %s, clusterRef: demo".formatted(REVERSE)));

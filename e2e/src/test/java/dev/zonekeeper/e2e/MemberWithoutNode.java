@@ -37,14 +37,19 @@ final class MemberWithoutNode implements AutoCloseable {
   private InetSocketAddress address;
   private Daemon agent;
 
-  /** Has the operator make a cluster of one primary, and runs that. */
+  /** Declares a cluster {@code demo} of one primary, and runs that. */
+  static MemberWithoutNode ofDemo(OperatorOnApi operator, Path root) throws IOException {
+    operator.apply(
+        OperatorOnApi.manifest(
+            "Bind9Cluster", "demo", "primary: {replicas: 1}, secondary: {replicas: 0}"));
+    return new MemberWithoutNode(operator, "demo", root);
+  }
+
+  /** Runs the primary of a cluster that is declared with one. */
   MemberWithoutNode(OperatorOnApi operator, String cluster, Path root) throws IOException {
     this.operator = operator;
     this.cluster = cluster;
     this.root = root;
-    operator.apply(
-        OperatorOnApi.manifest(
-            "Bind9Cluster", cluster, "primary: {replicas: 1}, secondary: {replicas: 0}"));
     start();
   }
 

@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,17 +158,27 @@ final class OperatorOnApi implements AutoCloseable {
     ahead = Duration.between(Instant.now(), now);
   }
 
-  /** Has the operator look at a resource. */
+  void pass(Duration time) {
+    ahead = ahead.plus(time);
+  }
+
+  /** Has the operator look at a resource, if that is there. */
   void touch(String kind, String name) {
-    var _ =
-        client
-            .genericKubernetesResources(OURS, kind)
-            .inNamespace(namespace)
-            .withName(name)
-            .patch(
-                PatchContext.of(PatchType.JSON_MERGE),
-                "{\"metadata\": {\"annotations\": {\"touched\": \"%s\"}}}"
-                    .formatted(UUID.randomUUID()));
+    try {
+      var _ =
+          client
+              .genericKubernetesResources(OURS, kind)
+              .inNamespace(namespace)
+              .withName(name)
+              .patch(
+                  PatchContext.of(PatchType.JSON_MERGE),
+                  "{\"metadata\": {\"annotations\": {\"touched\": \"%s\"}}}"
+                      .formatted(UUID.randomUUID()));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   void namespace(String name) {
@@ -328,6 +339,17 @@ final class OperatorOnApi implements AutoCloseable {
       return "";
     }
     return resource.at("/status/conditions/0/reason").asText();
+  }
+
+  /** Waits until the operator has said whatever of its spec as it is now. */
+  void awaitSeen(String where, String kind, String name) {
+    await()
+        .atMost(SOON)
+        .pollInterval(Duration.ofMillis(20))
+        .untilAsserted(() ->
+            assertThat(reasonIn(where, kind, name))
+                .as(() -> getIn(where, kind, name).path("spec").toString())
+                .isNotEmpty());
   }
 
   String message(String kind, String name) {

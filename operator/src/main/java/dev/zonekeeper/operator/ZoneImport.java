@@ -111,7 +111,7 @@ final class ZoneImport {
     }
     try (Master file =
         new Master(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name)) {
-      file.disableIncludes();
+      file.disableIncludes(true); // an error, or its records would be missing without a word
       file.expandGenerate(false);
       for (Record record = file.nextRecord(); record != null; record = file.nextRecord()) {
         records.add(record);

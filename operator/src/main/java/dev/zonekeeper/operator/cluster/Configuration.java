@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.xbill.DNS.Address;
 
 /** What members read: what the cluster shall be, and its keys. */
 final class Configuration {
@@ -32,7 +33,7 @@ final class Configuration {
    *
    * @param before the one that is there: zones and keys that it has stay, and its revision grows
    *     with each change
-   * @throws IllegalArgumentException it cannot be read
+   * @throws IllegalArgumentException it cannot be read, or an address is none
    */
   static ConfigMap file(ClusterPlan plan, Optional<ConfigMap> before) {
     ObjectNode there = read(before);
@@ -98,13 +99,26 @@ final class Configuration {
     for (NameServer server : servers) {
       // named ignores those that are not in the zone.
       if (server.ipv4Address() != null) {
-        zone.append("%s IN A %s\n".formatted(server.hostname(), server.ipv4Address()));
+        zone.append(
+            "%s IN A %s\n"
+                .formatted(server.hostname(), address(server.ipv4Address(), Address.IPv4)));
       }
       if (server.ipv6Address() != null) {
-        zone.append("%s IN AAAA %s\n".formatted(server.hostname(), server.ipv6Address()));
+        zone.append(
+            "%s IN AAAA %s\n"
+                .formatted(server.hostname(), address(server.ipv6Address(), Address.IPv6)));
       }
     }
     return zone.toString();
+  }
+
+  /** Older definitions let any text in, and it goes into a zone file. */
+  private static String address(String text, int family) {
+    if (Address.toByteArray(text, family) == null) {
+      throw new IllegalArgumentException(
+          "nameServers: expected an address, found \"%s\"".formatted(text));
+    }
+    return text;
   }
 
   /**

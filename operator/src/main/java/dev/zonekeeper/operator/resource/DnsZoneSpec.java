@@ -96,6 +96,14 @@ public record DnsZoneSpec(
 
   /** A name server of the zone. */
   @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value =
+          "!has(self.ipv4Address) || (isIP(self.ipv4Address) && ip(self.ipv4Address).family() == 4)",
+      message = "ipv4Address: expected an IPv4 address such as 192.0.2.53")
+  @ValidationRule(
+      value =
+          "!has(self.ipv6Address) || (isIP(self.ipv6Address) && ip(self.ipv6Address).family() == 6)",
+      message = "ipv6Address: expected an IPv6 address such as 2001:db8::53")
   public record NameServer(
       @Required
           @Size(max = ApiGroup.LONGEST_NAME + 1)

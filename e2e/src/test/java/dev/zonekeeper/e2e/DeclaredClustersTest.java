@@ -1,0 +1,229 @@
+package dev.zonekeeper.e2e;
+
+import static dev.zonekeeper.e2e.OperatorOnApi.SOON;
+import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.zonekeeper.kubernetes.ApiServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+
+/** The life of a cluster of the operator's own, and of zones on it, at a real member. */
+@ExtendWith(ApiServer.Extension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeclaredClustersTest {
+  private static final String NAMESPACE = "clusters";
+
+  private final ApiServer api;
+  private OperatorOnApi operator;
+  private MemberWithoutNode member;
+
+  DeclaredClustersTest(ApiServer api) {
+    this.api = api;
+  }
+
+  @BeforeAll
+  void aCluster(@TempDir Path folder) throws IOException {
+    operator = OperatorOnApi.in(api, NAMESPACE);
+    member = MemberWithoutNode.ofDemo(operator, folder);
+  }
+
+  @AfterAll
+  void close() {
+    operator.close();
+    if (member != null) {
+      member.close();
+    }
+  }
+
+  private static String zone(String name, String more) {
+    return manifest(
+        "DNSZone", name, "zoneName: %s.example, clusterRef: demo, %s".formatted(name, more));
+  }
+
+  private static String address(String zone) {
+    return manifest(
+        "ARecord", zone, "zoneRef: %s, name: www, ipv4Addresses: [192.0.2.1]".formatted(zone));
+  }
+
+  private Record first(String name, String type) {
+    return Answers.ask(member.address(), name, type).getSection(Section.ANSWER).getFirst();
+  }
+
+  @Test
+  void a_zone_has_the_head_the_name_servers_and_the_ttl_that_it_says_and_follows_them() {
+    operator.apply(
+        zone(
+            "head",
+            """
+            ttl: 77, soaRecord: {adminEmail: dns.team@example.net, refresh: 1000, negativeTtl: 5},
+              nameServers: [{hostname: ns1.head.example., ipv4Address: 192.0.2.53, ipv6Address: '2001:db8::53'}]
+            """
+                .strip()),
+        address("head"));
+
+    operator.awaitReason("ARecord", "head", "Published");
+    assertThat(first("head.example", "SOA").rdataToString())
+        .matches("ns1.head.example. dns\\\\.team.example.net. \\d+ 1000 600 1209600 5");
+    member.awaitAnswer("head.example", "NS", "ns1.head.example.");
+    member.awaitAnswer("ns1.head.example", "A", "192.0.2.53");
+    member.awaitAnswer("ns1.head.example", "AAAA", "2001:db8:0:0:0:0:0:53");
+    assertThat(first("www.head.example", "A").getTTL()).isEqualTo(77);
+
+    operator.apply(zone("head", "ttl: 88, nameServers: [{hostname: ns.example.net.}]"));
+
+    member.awaitAnswer("head.example", "NS", "ns.example.net.");
+    member.awaitAnswer("ns1.head.example", "A");
+    assertThat(first("www.head.example", "A").getTTL()).isEqualTo(88);
+  }
+
+  @Test
+  void a_zone_that_is_deleted_is_put_aside_and_the_next_of_its_name_begins_empty() {
+    operator.apply(zone("short", ""), address("short"));
+    operator.awaitReason("ARecord", "short", "Published");
+
+    operator.delete("DNSZone", "short");
+
+    operator.awaitGone("DNSZone", "short");
+    await().atMost(SOON).until(() -> !Answers.has(member.address(), "short.example"));
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .untilAsserted(() ->
+            assertThat(member.data().resolve("quarantine"))
+                .isDirectoryContaining("glob:**/removed-*short.example*"));
+
+    operator.delete("ARecord", "short");
+    operator.apply(zone("short", ""));
+    operator.awaitReason("DNSZone", "short", "Served");
+    member.awaitAnswer("www.short.example", "A");
+  }
+
+  @Test
+  void a_zone_begins_with_its_file_which_is_read_once() {
+    String file =
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: old}
+        data:
+          zone: |
+            $TTL 300
+            @ IN SOA ns1 hostmaster 7 1234 600 1209600 300
+            @ IN NS ns1
+            @ IN MX 10 mail
+            ns1 IN A 192.0.2.53
+            mail IN A 192.0.2.25
+        """;
+    String from = "importFrom: {configMap: {name: old, key: zone}}";
+    operator.apply(file.replace("$TTL 300", "$INCLUDE /etc/passwd"), zone("filed", from));
+    operator.awaitReason("DNSZone", "filed", "ImportFailed");
+
+    operator.apply(file);
+    operator.touch("DNSZone", "filed");
+
+    operator.awaitReason("DNSZone", "filed", "Served");
+    member.awaitAnswer("filed.example", "MX", "10 mail.filed.example.");
+    member.awaitAnswer("filed.example", "NS", "ns1.filed.example.");
+    assertThat(first("filed.example", "SOA").rdataToString()).contains(" 1234 ");
+
+    operator.apply(file.replace("192.0.2.25", "192.0.2.26"), zone("filed", from + ", ttl: 60"));
+    operator.awaitReason("DNSZone", "filed", "Served");
+    member.awaitAnswer("mail.filed.example", "A", "192.0.2.25");
+  }
+
+  @Test
+  void a_zone_begins_with_what_the_server_has_that_had_it(@TempDir Path folder) throws IOException {
+    try (BareServer before = new BareServer(folder, "moved.example")) {
+      before.update("moved.example", "add laptop.moved.example 60 A 192.0.2.7");
+      operator.serverElsewhere(before);
+
+      operator.apply(
+          zone(
+              "moved",
+              "importFrom: {server: {address: '%s', keySecret: {name: elsewhere-key, key: key}}}"
+                  .formatted(before.address())));
+
+      operator.awaitEvent("moved", "Imported", "");
+    }
+    member.awaitAnswer("laptop.moved.example", "A", "192.0.2.7");
+    member.awaitAnswer("moved.example", "NS", "ns.moved.example.");
+  }
+
+  @Test
+  void an_option_that_named_refuses_is_in_the_condition_in_its_words_and_reaches_no_member() {
+    String cluster =
+        "primary: {replicas: 1}, secondary: {replicas: 0, options: {max-udp-size: %s}}";
+
+    operator.apply(manifest("Bind9Cluster", "demo", cluster.formatted("large")));
+
+    operator.awaitReason("Bind9Cluster", "demo", "Refused");
+    assertThat(operator.message("Bind9Cluster", "demo"))
+        .contains("secondary.options.max-udp-size", "expected number near 'large'");
+    operator.awaitEvent("demo", "Refused", "max-udp-size");
+    assertThat(clusterFile()).doesNotContain("max-udp-size");
+    assertThat(operator.get("Bind9Cluster", "demo").at("/status/leader").asText())
+        .isEqualTo("demo-primary-0");
+
+    operator.apply(manifest("Bind9Cluster", "demo", cluster.formatted("'1400'")));
+
+    operator.awaitReason("Bind9Cluster", "demo", "Progressing");
+    assertThat(clusterFile()).contains("max-udp-size");
+  }
+
+  private String clusterFile() {
+    return operator.getIn(NAMESPACE, "v1", "ConfigMap", "demo").at("/data/cluster.json").asText();
+  }
+
+  @Test
+  void the_operators_chart_makes_a_first_cluster_if_it_is_asked_to() throws IOException {
+    assertThat(operator.chart("{}")).doesNotContain("kind: Bind9Cluster");
+
+    operator.applyIn(
+        null, operator.chart("cluster: {name: first, spec: {primary: {replicas: 5}}}"));
+
+    await()
+        .atMost(SOON)
+        .until(() ->
+            operator
+                    .getIn(NAMESPACE, "apps/v1", "StatefulSet", "first-primary")
+                    .at("/spec/replicas")
+                    .asInt()
+                == 5);
+    operator.delete("Bind9Cluster", "first");
+  }
+
+  @Test
+  void a_zone_whose_server_is_gone_does_not_wait_for_it_for_ever(@TempDir Path folder)
+      throws IOException {
+    try (BareServer server = new BareServer(folder, "left.example")) {
+      operator.serverElsewhere("going", server);
+      operator.apply(
+          manifest("DNSZone", "left", "zoneName: left.example, clusterRef: going"),
+          address("left"));
+      operator.awaitReason("ARecord", "left", "Published");
+    }
+    operator.delete("Bind9Cluster", "going");
+
+    operator.delete("DNSZone", "left");
+
+    await()
+        .atMost(SOON)
+        .until(() -> {
+          operator.pass(Duration.ofMinutes(1));
+          operator.touch("DNSZone", "left");
+          return !operator.get("DNSZone", "left").has("metadata");
+        });
+    operator.awaitEvent("left", "RecordsLeft", "going");
+  }
+}
