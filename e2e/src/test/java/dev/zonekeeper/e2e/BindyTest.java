@@ -8,14 +8,24 @@ import dev.zonekeeper.kubernetes.ApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resources of Bindy's on a real API server, with the definitions that we give them. */
 @ExtendWith(ApiServer.Extension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BindyTest {
   private static final String THEIRS = "bindy.firestoned.io/v1beta1";
 
@@ -51,7 +61,7 @@ class BindyTest {
     this.api = api;
   }
 
-  @BeforeEach
+  @BeforeAll
   void itsDefinitions() throws Exception {
     operator = OperatorOnApi.everywhere(api, "bindy");
     operator.applyIn(
@@ -59,7 +69,7 @@ class BindyTest {
         Files.readString(Repository.root().resolve("deploy/operator/bindy/definitions.yaml")));
   }
 
-  @AfterEach
+  @AfterAll
   void close() {
     operator.close();
   }
@@ -84,8 +94,7 @@ class BindyTest {
   }
 
   @Test
-  void what_was_written_for_bindy_is_taken_as_it_is_and_comes_back_from_a_backup(
-      @TempDir Path folder) throws IOException {
+  void what_was_written_for_bindy_is_taken_as_it_is() {
     operator.apply(MANIFESTS);
     awaitOurs("Bind9Cluster", "prod", "/spec/primary/replicas", "2");
     awaitOurs("DNSZone", "shop", "/spec/clusterRef", "prod");
@@ -101,27 +110,106 @@ class BindyTest {
     operator.apply(MANIFESTS.replace("clusterRef: prod", "clusterRef: null"));
     awaitTheirs("shop", "NotTranslated");
     awaitOurs("DNSZone", "shop", "/spec/clusterRef", "prod");
-    operator.apply(MANIFESTS);
+  }
 
-    Files.writeString(
-        folder.resolve("backup.yaml"),
-        operator.kubectl(
-            folder,
-            "get",
-            "-o",
-            "yaml",
-            "bind9clusters.bindy.firestoned.io,dnszones.bindy.firestoned.io,cnamerecords.bindy.firestoned.io"));
-    operator.kubectl(folder, "delete", "-f", "backup.yaml");
-    awaitOurs("CNAMERecord", "www", "/spec/target", "");
-    awaitOurs("Bind9Cluster", "prod", "/metadata/name", "");
-    operator.kubectl(folder, "apply", "-f", "backup.yaml");
-    awaitOurs("CNAMERecord", "www", "/spec/target", "host.shop.example.");
-    awaitOurs("Bind9Cluster", "prod", "/spec/primary/replicas", "2");
+  private static String manifests(String name) throws IOException {
+    return Files.readString(
+        Repository.root()
+            .resolve("e2e/src/test/resources/dev/zonekeeper/e2e/bindy/" + name + ".yaml"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          three    | dns          | 3 | 0 | ''
+          roles    | dns          | 2 | 2 | ''
+          regions  | west-primary | 1 | 2 | both-west-primary
+          complete | dns          | 2 | 1 | two
+          """)
+  void the_usual_sets_of_servers_become_members(
+      String set, String cluster, int primaries, int secondaries, String zone) throws IOException {
+    String namespace = "bindy-" + set;
+    operator.namespace(namespace);
+
+    operator.applyIn(namespace, manifests(set));
+
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .untilAsserted(() -> {
+          assertThat(
+                  Stream.of("-primary", "-secondary")
+                      .map(kind ->
+                          operator
+                              .getIn(namespace, "apps/v1", "StatefulSet", cluster + kind)
+                              .at("/spec/replicas")
+                              .asInt(-1)))
+              .containsExactly(primaries, secondaries);
+          if (!zone.isEmpty()) {
+            assertThat(operator.getIn(namespace, "DNSZone", zone).at("/spec/clusterRef").asText())
+                .isEqualTo(cluster);
+          }
+        });
+    operator.removeIn(namespace, manifests(set));
   }
 
   @Test
-  void who_takes_the_definitions_away_keeps_the_records() throws Exception {
-    operator.apply(MANIFESTS.replace("host.shop", "other.shop"));
+  void each_kind_of_record_is_answered_and_all_comes_back_from_a_backup(@TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("all.yaml"), manifests("all-kinds"));
+    operator.kubectl(folder, "apply", "-f", "all.yaml");
+    try (MemberWithoutNode member = new MemberWithoutNode(operator, "alone", folder)) {
+      awaitAllKinds(member);
+      Files.writeString(
+          folder.resolve("backup.yaml"),
+          operator.kubectl(folder, "get", "-o", "yaml", "-f", "all.yaml"));
+
+      member.kill(); // as its pod would, with its cluster
+      operator.kubectl(folder, "delete", "-f", "backup.yaml");
+      operator.awaitGone("Bind9Cluster", "alone");
+      Stream.of("all", "second", "third").forEach(zone -> operator.awaitGone("DNSZone", zone));
+      operator.awaitGone("DNSRecordSet", "all-inline-a");
+      operator.kubectl(folder, "apply", "-f", "backup.yaml");
+      member.start();
+
+      await()
+          .atMost(OperatorOnApi.SOON)
+          .until(() -> {
+            operator.pass(
+                Duration.ofMinutes(1)); // it waits whether members take the zones away yet
+            return Stream.of("all", "second", "third")
+                .allMatch(zone -> operator.get("DNSZone", zone).at("/status/cluster").isTextual());
+          });
+      awaitAllKinds(member);
+      operator.apply(manifests("all-kinds").replace("name: inline", "name: other"));
+      member.awaitAnswer("other.all.example", "A", "192.0.2.9");
+      member.awaitAnswer("inline.all.example", "A");
+    }
+  }
+
+  private void awaitAllKinds(MemberWithoutNode member) {
+    Stream.of("all", "second", "third").forEach(zone -> awaitTheirs(zone, "ReconcileSucceeded"));
+    member.awaitAnswer("www.all.example", "A", "192.0.2.1");
+    member.awaitAnswer("www.all.example", "AAAA", "2001:db8:0:0:0:0:0:1");
+    member.awaitAnswer("alias.all.example", "CNAME", "www.all.example.");
+    member.awaitAnswer("all.example", "MX", "10 mail.example.net.");
+    member.awaitAnswer("all.example", "TXT", "hello");
+    member.awaitAnswer("all.example", "NS", "ns.example.net.", "ns2.example.net.");
+    member.awaitAnswer("_ldap._tcp.all.example", "SRV", "1 2 389 www.all.example.");
+    member.awaitAnswer("all.example", "CAA", "0 issue \"ca.example\"");
+    member.awaitAnswer("back.all.example", "PTR", "www.all.example.");
+    member.awaitAnswer("inline.all.example", "A", "192.0.2.9");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void who_takes_the_definitions_away_keeps_the_records() {
+    operator.apply(
+        MANIFESTS
+            .replace("host.shop", "other.shop")
+            .replace("www, labels: {zone: shop}", "www")
+            .replace("{name: www, target", "{zone: shop, name: www, target"));
     awaitOurs("CNAMERecord", "www", "/spec/target", "other.shop.example.");
     for (String one : new String[] {"cnamerecords", "dnszones", "bind9clusters"}) {
       operator.deleteIn(
@@ -130,5 +218,8 @@ class BindyTest {
     awaitOurs("CNAMERecord", "www", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
     awaitOurs("DNSZone", "shop", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
     awaitOurs("Bind9Cluster", "prod", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
+    operator.apply(
+        OperatorOnApi.manifest("CNAMERecord", "www", "name: www, target: mine.example."));
+    operator.awaitReason("CNAMERecord", "www", "ZoneNotReady"); // and not NotSelected
   }
 }

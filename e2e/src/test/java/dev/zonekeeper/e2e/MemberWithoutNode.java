@@ -132,9 +132,13 @@ final class MemberWithoutNode implements AutoCloseable {
         .untilAsserted(() -> assertThat(Answers.at(address, name, type)).containsExactly(data));
   }
 
+  void kill() {
+    agent.close();
+  }
+
   @Override
   public void close() {
-    agent.close();
+    kill();
   }
 
   /**

@@ -288,6 +288,11 @@ final class OperatorOnApi implements AutoCloseable {
     throw new AssertionError("accepted: " + yaml);
   }
 
+  /** Deletes what manifests name. */
+  void removeIn(String where, String yaml) {
+    objects(yaml).forEach(object -> client.resource(object).inNamespace(where).delete());
+  }
+
   void delete(String kind, String name) {
     deleteIn(namespace, kind, name);
   }

@@ -17,8 +17,6 @@ import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.DnsZoneSpec;
 import dev.zonekeeper.operator.resource.DnsZoneStatus;
 import dev.zonekeeper.operator.server.NameServer;
-import dev.zonekeeper.operator.server.ServerFailure;
-import dev.zonekeeper.operator.server.ServerFailure.Reason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -64,6 +62,7 @@ final class Clusters {
   private final KubernetesClient client;
   private final Api api;
   private final Followers followers;
+  private final LeftOver leftOver;
   private final boolean isAllSeen;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
 
@@ -93,8 +92,10 @@ final class Clusters {
       KubernetesClient client,
       Api api,
       Followers followers,
+      LeftOver leftOver,
       boolean isAllSeen) {
     this.followers = followers;
+    this.leftOver = leftOver;
     this.isAllSeen = isAllSeen;
     this.resources = resources;
     this.client = client;
@@ -197,7 +198,12 @@ final class Clusters {
         inherit(zone, name, cluster, isGiven);
         throw new NotReady("DuplicateZone", "another resource has it, or had it just now", SOON);
       }
-      case NOBODY -> awaitGone(name, place);
+      case NOBODY -> {
+        if (leftOver.stays(zone, name, new NameServer(updates(place), Optional.empty()), isGiven)) {
+          cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
+          owner = Owner.CLUSTER;
+        }
+      }
       case CLUSTER -> {
         if (!isGiven) {
           throw new NotReady("ZoneTaken", "the cluster has this zone for itself");
@@ -258,19 +264,6 @@ final class Clusters {
 
   private static Optional<String> annotation(DnsZone zone) {
     return Optional.ofNullable(zone.getMetadata().getAnnotations()).map(all -> all.get(ID));
-  }
-
-  /** What is written into the zone that had the name before would go with that. */
-  private void awaitGone(Name name, Place place) throws NotReady, ServerFailure {
-    try {
-      var _ = new NameServer(updates(place), Optional.empty()).soa(name);
-    } catch (ServerFailure failure) {
-      if (failure.reason() == Reason.NOT_SERVED) {
-        return;
-      }
-      throw failure;
-    }
-    throw new NotReady("ZoneNotServed", "the zone that had this name before is still served", SOON);
   }
 
   /** What is known of a server that somebody else runs; empty: it is a cluster of ours. */

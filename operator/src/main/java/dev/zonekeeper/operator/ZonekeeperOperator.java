@@ -74,9 +74,16 @@ public final class ZonekeeperOperator implements AutoCloseable {
     Silence silence = new Silence();
     Verdicts verdicts = new Verdicts();
     Followers followers = new Followers(resources);
-    Clusters clusters =
-        new Clusters(resources, client, api, followers, settings.watched().isEmpty());
     Events events = new Events(client, settings.instance(), clock);
+    Clusters clusters =
+        new Clusters(
+            resources,
+            client,
+            api,
+            followers,
+            new LeftOver(events, clock),
+            settings.watched().isEmpty());
+
     Statuses statuses = new Statuses(events);
     this.serials = new SerialWatch(silence);
     register(

@@ -49,7 +49,7 @@ public final class BindyBridge implements AutoCloseable {
   private static final String API = GROUP + "/v1beta1";
   private static final String OURS = ApiGroup.NAME + "/" + ApiGroup.VERSION;
 
-  /** Label of those that Bindy has made itself. */
+  /** Label of the servers that Bindy has made itself; the records of its Scout have it, too. */
   private static final String MADE_THERE = GROUP + "/managed-by";
 
   /** Annotation of ours: what they were made of. */
@@ -80,9 +80,9 @@ public final class BindyBridge implements AutoCloseable {
           "CAARecord",
           "PTRRecord");
 
-  /** Those of them that there are here, too. */
+  /** The kinds that are made of them. */
   private static final List<String> BECOME =
-      KINDS.stream().filter(kind -> !kind.equals("Bind9Instance")).toList();
+      Stream.concat(KINDS.stream(), Stream.of(Translation.INLINE)).toList();
 
   private static final Logger LOG = LoggerFactory.getLogger(BindyBridge.class);
   private static final Duration LOOK_FOR_DEFINITIONS = Duration.ofSeconds(5);
@@ -242,7 +242,7 @@ public final class BindyBridge implements AutoCloseable {
     for (SharedIndexInformer<GenericKubernetesResource> kind : theirs) {
       for (GenericKubernetesResource resource : kind.getStore().list()) {
         Foreign one = new Foreign(resource);
-        if (one.labels().containsKey(MADE_THERE)) {
+        if (one.kind().matches("Bind9.*") && one.labels().containsKey(MADE_THERE)) {
           continue; // what Bindy has made of others
         }
         byNamespace.computeIfAbsent(one.namespace(), _ -> new ArrayList<>()).add(one);
@@ -292,7 +292,7 @@ public final class BindyBridge implements AutoCloseable {
   }
 
   private static String sources(Made made) {
-    return made.by().stream()
+    return made.sources().stream()
         .map(one -> source(one.kind(), one.name()))
         .sorted()
         .collect(Collectors.joining(" "));
@@ -369,7 +369,8 @@ public final class BindyBridge implements AutoCloseable {
         ours.values().stream()
             .flatMap(kind -> kind.getStore().list().stream())
             .filter(one -> !one.isMarkedForDeletion())
-            .filter(one -> !wanted.contains(key(one)) && !hasSource(one))
+            .filter(one -> !wanted.contains(key(one)))
+            .filter(one -> one.getKind().equals(Translation.INLINE) || !hasSource(one))
             .toList();
     if (others.isEmpty()) {
       return;

@@ -23,6 +23,7 @@ final class Foreign {
   private final GenericKubernetesResource resource;
   private final ObjectNode spec;
   private final Set<String> read = new TreeSet<>();
+  private final Set<String> partsIgnored = new TreeSet<>();
 
   Foreign(GenericKubernetesResource resource) {
     this.resource = resource;
@@ -98,7 +99,12 @@ final class Foreign {
     return field.canConvertToInt() ? Optional.of(field.asInt()) : Optional.empty();
   }
 
-  /** The fields that say something and were not read. */
+  /** Notes that a part of a field that was read has no meaning here. */
+  void ignore(String path) {
+    partsIgnored.add(path);
+  }
+
+  /** The fields that say something and were not read, and then such parts. */
   List<String> ignored() {
     List<String> left = new ArrayList<>();
     for (Map.Entry<String, JsonNode> field : spec.properties()) {
@@ -109,6 +115,7 @@ final class Foreign {
         left.add(field.getKey());
       }
     }
+    left.addAll(partsIgnored);
     return left;
   }
 }

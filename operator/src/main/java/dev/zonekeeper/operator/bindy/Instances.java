@@ -1,6 +1,7 @@
 package dev.zonekeeper.operator.bindy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.zonekeeper.operator.resource.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 
 /**
  * The clusters that Bindy's instances make here. There, each instance is a server by itself; here,
@@ -23,7 +23,11 @@ final class Instances {
   private static final String CLUSTER = "bindy.firestoned.io/cluster";
 
   /** One that Bindy would have made or been given, by which zones select their servers. */
-  private record Instance(String cluster, Map<String, String> labels) {}
+  private record Instance(Foreign by, String cluster, Map<String, String> labels) {
+    boolean isAmong(List<LabelSelector> selectors) {
+      return selectors.stream().anyMatch(selector -> Selectors.matches(selector, labels));
+    }
+  }
 
   /**
    * The size of a cluster, and who has asked for it.
@@ -34,6 +38,9 @@ final class Instances {
 
   private final Map<String, Wanted> clusters = new TreeMap<>();
   private final List<Instance> instances = new ArrayList<>();
+
+  /** Those with primaryServers and no primary here: they are of no cluster. */
+  private final List<Instance> followers = new ArrayList<>();
 
   /** Reads those of a namespace. */
   Instances(List<Foreign> all) {
@@ -53,6 +60,11 @@ final class Instances {
       }
     }
     byRegion.values().forEach(this::addGroup);
+    instances.stream()
+        .filter(one ->
+            clusters.get(one.cluster).primaries == 0 && !one.by.texts("primaryServers").isEmpty())
+        .forEach(followers::add);
+    instances.removeAll(followers);
   }
 
   private static List<Foreign> of(List<Foreign> all, String kind) {
@@ -74,7 +86,7 @@ final class Instances {
         .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
     labels.put("bindy.firestoned.io/managed-by", "Bind9Cluster");
     if (replicas > 0) {
-      know(cluster.name(), role, labels);
+      know(cluster, cluster.name(), role, labels);
     }
   }
 
@@ -92,15 +104,15 @@ final class Instances {
   private void add(Foreign instance, String cluster, String role) {
     merge(
         cluster, role, instance.number("replicas").orElse(1), instance.field("storage"), instance);
-    know(cluster, role, instance.labels());
+    know(instance, cluster, role, instance.labels());
   }
 
-  private void know(String cluster, String role, Map<String, String> labels) {
+  private void know(Foreign by, String cluster, String role, Map<String, String> labels) {
     Map<String, String> all = new TreeMap<>(labels);
     all.put("app.kubernetes.io/part-of", "bindy");
     all.put(CLUSTER, cluster);
     all.put(ROLE, role);
-    instances.add(new Instance(cluster, all));
+    instances.add(new Instance(by, cluster, all));
   }
 
   private void merge(String cluster, String role, int replicas, JsonNode storage, Foreign by) {
@@ -147,12 +159,41 @@ final class Instances {
     return List.copyOf(clusters.values());
   }
 
-  /** The clusters whose instances a selector is for. */
-  Set<String> selected(LabelSelector selector, BiPredicate<LabelSelector, Map<String, String>> by) {
-    Set<String> names = new LinkedHashSet<>();
-    instances.stream()
-        .filter(instance -> by.test(selector, instance.labels))
-        .forEach(instance -> names.add(instance.cluster));
-    return names;
+  /** The clusters whose instances one of the selectors is for. */
+  List<String> selected(List<LabelSelector> selectors) {
+    return instances.stream()
+        .filter(one -> one.isAmong(selectors))
+        .map(Instance::cluster)
+        .distinct()
+        .toList();
+  }
+
+  /** The cluster that is meant by its own name, or by that of one of its instances. */
+  String clusterOf(String name) {
+    return clusters.containsKey(name)
+        ? name
+        : instances.stream()
+            .filter(one -> one.by.name().equals(name))
+            .map(Instance::cluster)
+            .findFirst()
+            .orElse(name);
+  }
+
+  /** The secondaries of primaries that are elsewhere. */
+  List<Foreign> followers() {
+    return followers.stream().map(Instance::by).toList();
+  }
+
+  /** Those of them that a zone is for: by their name, that of their cluster, or their labels. */
+  List<Foreign> followers(Optional<String> named, List<LabelSelector> selectors) {
+    return followers.stream()
+        .filter(one ->
+            one.isAmong(selectors)
+                || named
+                    .filter(name ->
+                        name.equals(one.by.name()) || one.by.text("clusterRef").equals(named))
+                    .isPresent())
+        .map(Instance::by)
+        .toList();
   }
 }

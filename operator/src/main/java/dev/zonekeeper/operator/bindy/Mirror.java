@@ -98,7 +98,9 @@ final class Mirror {
         reason = ready.path("reason").asText("Progressing");
         message = ready.path("message").asText("it is being made");
       }
-      columns(one, its, status);
+      if (ours.kind().equals(one.kind())) {
+        columns(one, its, status);
+      }
     }
     ArrayNode conditions = status.putArray("conditions");
     conditions.add(condition(before, "Ready", isReady, reason, message));

@@ -5,16 +5,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.operator.resource.ApiGroup;
-import dev.zonekeeper.operator.resource.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What Bindy's resources of one namespace mean here.
@@ -26,11 +27,13 @@ record Translation(List<Made> made, Map<String, String> cannot) {
   /** Label of ours: they come from here, and go when nothing asks for them any more. */
   static final String FROM = "zonekeeper.dev/from";
 
+  /** The kind that records become which stand in their zone. */
+  static final String INLINE = "DNSRecordSet";
+
   /** Label of a record that names its zone: the zone's resource. */
   private static final String ZONE = "zonekeeper.dev/of-zone";
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int TTL = 300;
 
   /**
    * One of our resources.
@@ -48,6 +51,11 @@ record Translation(List<Made> made, Map<String, String> cannot) {
 
     String name() {
       return manifest.at("/metadata/name").asText();
+    }
+
+    /** Those of them without which it goes: an instance outlives each of its zones. */
+    List<Foreign> sources() {
+      return kind().equals("Bind9Instance") ? by.subList(0, 1) : by;
     }
 
     Made called(String name) {
@@ -74,9 +82,15 @@ record Translation(List<Made> made, Map<String, String> cannot) {
     for (Foreign provider : all) {
       String namespace = provider.text("namespace").orElse(home);
       ObjectNode cluster = manifest("Bind9Cluster", namespace, provider.name(), Map.of());
-      ObjectNode spec = cluster.putObject("spec");
-      role(spec, "primary", provider, Math.max(1, replicas(provider, "primary")));
-      role(spec, "secondary", provider, replicas(provider, "secondary"));
+      cluster.set(
+          "spec",
+          Servers.cluster(
+              new Instances.Wanted(
+                  provider.name(),
+                  Math.max(1, replicas(provider, "primary")),
+                  replicas(provider, "secondary"),
+                  null,
+                  List.of(provider))));
       made.add(new Made(cluster, List.of(provider)));
       ObjectNode shared = manifest("ClusterBind9Provider", "", provider.name(), Map.of());
       shared
@@ -96,31 +110,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
     return cluster.field(role).path("replicas").asInt(0);
   }
 
-  private static void role(ObjectNode spec, String role, Foreign from, int replicas) {
-    ObjectNode wanted = spec.putObject(role).put("replicas", replicas);
-    JsonNode service = from.field(role).path("service");
-    if (!service.isObject()) {
-      return;
-    }
-    ObjectNode ours = wanted.putObject("service");
-    copy(service, ours, "annotations");
-    JsonNode fields = service.path("spec").isObject() ? service.path("spec") : service;
-    copy(
-        fields,
-        ours,
-        "type",
-        "externalTrafficPolicy",
-        "loadBalancerIP",
-        "loadBalancerSourceRanges");
-    if (service.has("type")) {
-      ours.put("type", service.path("type").asText());
-    }
-    if (ours.path("type").asText("ClusterIP").equals("ClusterIP")) {
-      ours.remove(List.of("externalTrafficPolicy", "loadBalancerIP", "loadBalancerSourceRanges"));
-    }
-  }
-
-  private static void copy(JsonNode from, ObjectNode to, String... fields) {
+  static void copy(JsonNode from, ObjectNode to, String... fields) {
     for (String field : fields) {
       if (from.hasNonNull(field)) {
         to.set(field, from.get(field));
@@ -149,6 +139,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
     private final List<Foreign> all;
     private final Set<String> providers;
     private final Instances instances;
+    private final Map<Foreign, List<Foreign>> followed = new HashMap<>();
     private final List<Made> made = new ArrayList<>();
     private final Map<String, String> cannot = new TreeMap<>();
 
@@ -172,56 +163,63 @@ record Translation(List<Made> made, Map<String, String> cannot) {
           cannot.put(one.uid(), "it is not as Bindy takes it: " + wrong.getMessage());
         }
       }
+      instances.followers().forEach(this::follower);
       return new Translation(made, cannot);
     }
 
     private void cluster(Instances.Wanted wanted) {
-      if (wanted.primaries() == 0) {
-        wanted
-            .by()
-            .forEach(one ->
-                cannot.put(
-                    one.uid(),
-                    wanted.secondaries() == 0
-                        ? "no instance is asked for, so nothing runs"
-                        : "secondaries need a primary of the same cluster or region; for a zone that is elsewhere use a Bind9Cluster of zonekeeper.dev with external"));
+      if (wanted.primaries() > 0) {
+        ObjectNode manifest = manifest("Bind9Cluster", namespace, wanted.name(), Map.of());
+        made.add(new Made(manifest.set("spec", Servers.cluster(wanted)), wanted.by()));
         return;
       }
-      ObjectNode manifest = manifest("Bind9Cluster", namespace, wanted.name(), Map.of());
-      ObjectNode spec = manifest.putObject("spec");
-      Foreign first = wanted.by().getFirst();
-      role(spec, "primary", first, wanted.primaries());
-      role(spec, "secondary", first, wanted.secondaries());
-      if (wanted.storage() != null) {
-        storage(spec, wanted.storage());
-      }
-      made.add(new Made(manifest, wanted.by()));
+      String why =
+          wanted.secondaries() == 0
+              ? "no instance is asked for, so nothing runs"
+              : "secondaries need a primary of the same cluster or region, or primaryServers";
+      wanted.by().stream()
+          .filter(one -> !instances.followers().contains(one))
+          .forEach(one -> cannot.put(one.uid(), why));
     }
 
-    private static void storage(ObjectNode spec, JsonNode storage) {
-      JsonNode claim =
-          storage.path("persistentVolumeClaim").isObject()
-              ? storage.path("persistentVolumeClaim")
-              : storage;
-      ObjectNode ours = JSON.createObjectNode();
-      copy(claim, ours, "size", "storageClassName");
-      if (!ours.isEmpty()) {
-        spec.set("storage", ours);
+    private void follower(Foreign instance) {
+      List<Foreign> zones = followed.getOrDefault(instance, List.of());
+      if (zones.isEmpty()) {
+        cannot.put(
+            instance.uid(), "no DNSZone is for it, so it has nothing to get from primaryServers");
+        return;
       }
+      ObjectNode manifest =
+          manifest("Bind9Instance", namespace, instance.name(), instance.labels());
+      manifest.set(
+          "spec",
+          Servers.follower(instance, zones.stream().map(Translator::zoneName).sorted().toList()));
+      made.add(new Made(manifest, Stream.concat(Stream.of(instance), zones.stream()).toList()));
     }
 
     private void zone(Foreign zone) {
-      if (zone.text("zoneType", "type")
-          .filter(type -> !type.equalsIgnoreCase("primary"))
-          .isPresent()) {
-        cannot.put(zone.uid(), "a zone whose primary is elsewhere cannot be declared");
-        return;
-      }
-      Map<String, Boolean> targets = targets(zone);
-      if (targets.isEmpty()) {
+      inlineRecords(zone);
+      Optional<String> named = zone.text("clusterRef", "instanceRef");
+      List<LabelSelector> selectors = selectors(zone);
+      List<Foreign> followers = instances.followers(named, selectors);
+      followers.forEach(one -> followed.computeIfAbsent(one, _ -> new ArrayList<>()).add(zone));
+      boolean isElsewhere =
+          zone.text("zoneType", "type")
+              .filter(type -> !type.equalsIgnoreCase("primary"))
+              .isPresent();
+      Map<String, Boolean> targets =
+          isElsewhere
+              ? Map.of()
+              : targets(
+                  zone,
+                  named.filter(name -> instances.followers(Optional.of(name), List.of()).isEmpty()),
+                  selectors);
+      if (targets.isEmpty() && followers.isEmpty()) {
         cannot.put(
-            zone.uid(), "it names no cluster, and its selectors are for none (bind9InstancesFrom)");
-        return;
+            zone.uid(),
+            isElsewhere
+                ? "a zone whose primary is elsewhere needs an instance with primaryServers"
+                : "it names no cluster, and its selectors are for none (bind9InstancesFrom)");
       }
       for (Map.Entry<String, Boolean> target : targets.entrySet()) {
         String name = targets.size() == 1 ? zone.name() : zone.name() + "-" + target.getKey();
@@ -236,31 +234,55 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       }
     }
 
+    private void inlineRecords(Foreign zone) {
+      Map<String, Integer> seen = new TreeMap<>();
+      for (JsonNode one : zone.field("records")) {
+        String owner = one.path("name").asText("").isEmpty() ? "@" : one.path("name").asText();
+        String type = one.path("type").asText().toUpperCase(Locale.ROOT);
+        String name =
+            String.join("-", zone.name(), owner, type)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-");
+        int number = seen.merge(name, 1, Integer::sum);
+        ObjectNode manifest =
+            manifest(
+                INLINE,
+                namespace,
+                number == 1 ? name : name + "-" + number,
+                Map.of(ZONE, zone.name()));
+        ObjectNode spec = manifest.putObject("spec").put("name", owner).put("type", type);
+        copy(one, spec, "ttl", "values");
+        made.add(new Made(manifest, List.of(zone)));
+      }
+    }
+
     private static String zoneName(Foreign zone) {
       return Names.relative(zone.text("zoneName").orElse(zone.name()));
     }
 
     /** The clusters that a zone is on; true: one that namespaces share. */
-    private Map<String, Boolean> targets(Foreign zone) {
+    private Map<String, Boolean> targets(
+        Foreign zone, Optional<String> named, List<LabelSelector> selectors) {
       Map<String, Boolean> targets = new LinkedHashMap<>();
       zone.text("clusterProviderRef", "globalClusterRef")
           .ifPresent(name -> targets.put(name, true));
-      zone.text("clusterRef", "instanceRef")
+      named
+          .map(instances::clusterOf)
           .ifPresent(name -> {
             boolean isHere = instances.clusters().stream().anyMatch(one -> one.name().equals(name));
             targets.put(name, !isHere && providers.contains(name));
           });
+      instances.selected(selectors).forEach(name -> targets.putIfAbsent(name, false));
+      return targets;
+    }
+
+    private static List<LabelSelector> selectors(Foreign zone) {
       List<JsonNode> selectors = new ArrayList<>();
       zone.field("bind9InstancesFrom").forEach(one -> selectors.add(selector(one)));
       if (zone.field("instanceSelector").isObject()) {
         selectors.add(zone.field("instanceSelector"));
       }
-      for (JsonNode selector : selectors) {
-        instances
-            .selected(JSON.convertValue(selector, LabelSelector.class), Selectors::matches)
-            .forEach(name -> targets.putIfAbsent(name, false));
-      }
-      return targets;
+      return selectors.stream().map(one -> JSON.convertValue(one, LabelSelector.class)).toList();
     }
 
     private static JsonNode selector(JsonNode from) {
@@ -311,11 +333,8 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       for (JsonNode one : zone.field("recordsFrom")) {
         from.addObject().set("selector", selector(one));
       }
-      from.addObject()
-          .putObject("selector")
-          .putObject("matchLabels")
-          .put(ZONE, zone.name())
-          .put(FROM, "bindy");
+      // Not by FROM, too: that is another one when Bindy's definitions are gone.
+      from.addObject().putObject("selector").putObject("matchLabels").put(ZONE, zone.name());
     }
 
     private void record(Foreign record) {
@@ -330,60 +349,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
             .ifPresent(one -> labels.put(ZONE, one.name()));
       }
       ObjectNode manifest = manifest(record.kind(), namespace, record.name(), labels);
-      ObjectNode spec = manifest.putObject("spec");
-      spec.put("name", name(record)).put("ttl", record.number("ttl").orElse(TTL));
-      switch (record.kind()) {
-        case "ARecord" -> list(spec, "ipv4Addresses", record, "ipv4Address", "ipv4");
-        case "AAAARecord" -> list(spec, "ipv6Addresses", record, "ipv6Address", "ipv6");
-        case "TXTRecord" -> list(spec, "text", record);
-        case "CNAMERecord", "PTRRecord" -> target(spec, "target", record);
-        case "NSRecord" -> target(spec, "nameserver", record);
-        case "MXRecord" -> {
-          numbers(spec, record, "priority");
-          target(spec, "mailServer", record);
-        }
-        case "SRVRecord" -> {
-          numbers(spec, record, "priority", "weight", "port");
-          target(spec, "target", record);
-        }
-        case "CAARecord" -> {
-          numbers(spec, record, "flags");
-          record.text("tag").ifPresent(tag -> spec.put("tag", tag));
-          record.text("value").ifPresent(value -> spec.put("value", value));
-        }
-        default -> throw new IllegalArgumentException(record.kind());
-      }
-      made.add(new Made(manifest, List.of(record)));
-    }
-
-    /** An SRV record's may be in parts. */
-    private static String name(Foreign record) {
-      String name = record.text("name").orElse("@");
-      List<String> parts = new ArrayList<>();
-      for (String part : new String[] {"service", "proto"}) {
-        record.text(part).ifPresent(text -> parts.add(text.startsWith("_") ? text : "_" + text));
-      }
-      if (parts.isEmpty()) {
-        return name;
-      }
-      return String.join(".", parts) + (name.equals("@") ? "" : "." + name);
-    }
-
-    private static void list(ObjectNode spec, String field, Foreign record, String... others) {
-      Set<String> names = new LinkedHashSet<>(List.of(field));
-      names.addAll(List.of(others));
-      ArrayNode list = spec.putArray(field);
-      record.texts(names.toArray(String[]::new)).forEach(list::add);
-    }
-
-    private static void numbers(ObjectNode spec, Foreign record, String... fields) {
-      for (String field : fields) {
-        record.number(field).ifPresent(number -> spec.put(field, number));
-      }
-    }
-
-    private static void target(ObjectNode spec, String field, Foreign record) {
-      record.text(field).ifPresent(name -> spec.put(field, Names.absolute(name)));
+      made.add(new Made(manifest.set("spec", Records.spec(record)), List.of(record)));
     }
   }
 }

@@ -284,17 +284,19 @@ public final class ClusterWishes {
    * what it is.
    */
   public void zone(Wanted wanted) throws IOException, ConfigException {
+    zone(wanted, added(wanted.zone).isEmpty() && zonesOfFile.get().contains(wanted.zone));
+  }
+
+  private void zone(Wanted wanted, boolean isOwn) throws IOException, ConfigException {
     TsigKey _ = key();
     Name zone = wanted.zone;
-    boolean isOfFile =
-        now().zones().stream().noneMatch(named(zone)) && zonesOfFile.get().contains(zone);
     change(now -> {
       List<ClusterFile.Zone> zones = new ArrayList<>(now.zones());
       Optional<ClusterFile.Zone> there = zones.stream().filter(named(zone)).findFirst();
       if (there.isEmpty()) {
         // Of one that the values have no id is said: it goes on when they have it no more.
         zones.add(
-            isOfFile
+            isOwn
                 ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), wanted.told)
                 : made(wanted));
       } else if (there.get().id().equals(Optional.of(wanted.id))) {
@@ -302,6 +304,11 @@ public final class ClusterWishes {
       }
       return withOwnRight(new Additions(zones, now.keys()), zone);
     });
+  }
+
+  /** Asks for whichever zone of that name the cluster has: it is its own from then on. */
+  public void ownZone(Wanted wanted) throws IOException, ConfigException {
+    zone(wanted, true);
   }
 
   /**

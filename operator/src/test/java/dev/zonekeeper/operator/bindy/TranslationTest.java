@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TranslationTest {
   private final List<Foreign> all = new ArrayList<>();
@@ -107,7 +109,7 @@ class TranslationTest {
         .isEqualTo("{\"type\":\"LoadBalancer\",\"loadBalancerIP\":\"192.0.2.7\"}");
     assertThat(spec("DNSZone", "by-name").path("zoneName").asText()).isEqualTo("a.example");
     assertThat(spec("DNSZone", "by-label").path("clusterRef").asText()).isEqualTo("prod");
-    assertThat(all.getFirst().ignored()).containsExactly("version", "global");
+    assertThat(all.getFirst().ignored()).containsExactly("version");
   }
 
   @Test
@@ -146,6 +148,87 @@ class TranslationTest {
                 .map(made ->
                     made.manifest().at("/metadata/labels/zonekeeper.dev~1of-zone").asText()))
         .containsExactly("example");
+  }
+
+  @Test
+  void
+      a_secondary_without_a_primary_here_gets_the_zones_that_are_for_it_from_its_primary_servers() {
+    add("Bind9Instance", "edge", "dns-role: secondary", "replicas: 2, primaryServers: [192.0.2.1]");
+    add(
+        "DNSZone",
+        "b",
+        "",
+        "zoneName: b.example, zoneType: secondary, instanceSelector: {matchLabels: {dns-role: secondary}}");
+    add("DNSZone", "a", "", "zoneName: a.example, instanceRef: edge");
+
+    assertThat(names()).containsExactly("Bind9Instance edge");
+    assertThat(translated().cannot()).isEmpty();
+    assertThat(spec("Bind9Instance", "edge").toString())
+        .isEqualTo(
+            "{\"replicas\":2,\"primaryServers\":[\"192.0.2.1\"],\"zones\":[\"a.example\",\"b.example\"]}");
+  }
+
+  @Test
+  void a_secondary_with_a_primary_here_is_a_member_whichever_servers_it_names() {
+    add("Bind9Instance", "main", "", "replicas: 2");
+    Foreign secondary = add("Bind9Instance", "secondary", "", "primaryServers: [main.dns.svc]");
+    add("DNSZone", "a", "", "zoneName: a.example, instanceRef: secondary");
+
+    assertThat(size("main")).isEqualTo("2+1");
+    assertThat(spec("DNSZone", "a").path("clusterRef").asText()).isEqualTo("main");
+    assertThat(secondary.ignored()).containsExactly("primaryServers");
+  }
+
+  @Test
+  void members_are_spread_as_their_role_or_their_instance_says() {
+    add(
+        "Bind9Cluster",
+        "prod",
+        "",
+        "primary: {replicas: 3, placement: {spread: [{topologyKey: rack, maxSkew: 2, scope: Role}]}}");
+    add("Bind9Instance", "more", "", "clusterRef: prod, role: secondary, placement: {spread: []}");
+
+    assertThat(spec("Bind9Cluster", "prod").at("/primary/placement/spread").toString())
+        .isEqualTo("[{\"topologyKey\":\"rack\",\"maxSkew\":2}]");
+    assertThat(spec("Bind9Cluster", "prod").at("/secondary/placement/spread").toString())
+        .isEqualTo("[]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "['minimal-any yes;', 'max-cache-size 1g']",
+        "{minimal-any: 'yes', max-cache-size: 1g}",
+        "\"minimal-any yes;\\nmax-cache-size 1g;\\n\""
+      })
+  void options_that_secondaries_take_are_theirs_and_the_others_are_named(String options) {
+    Foreign cluster =
+        add(
+            "Bind9Cluster",
+            "prod",
+            "",
+            "primary: {replicas: 1}, secondary: {replicas: 1}, global: {allowQuery: [localhost], rateLimit: {responsesPerSecond: 20}, options: %s}"
+                .formatted(options));
+
+    assertThat(spec("Bind9Cluster", "prod").at("/secondary/options").toString())
+        .isEqualTo("{\"minimal-any\":\"yes\",\"rate-limit\":\"{ responses-per-second 20; }\"}");
+    assertThat(cluster.ignored())
+        .containsExactly("global.allowQuery", "global.options.max-cache-size");
+  }
+
+  @Test
+  void records_that_stand_in_their_zone_are_resources_of_their_own() {
+    add(
+        "DNSZone",
+        "z",
+        "",
+        "zoneName: a.example, clusterRef: prod, records: [{name: '@', type: mx, ttl: 60, values: [10 m]}, {name: _a.b, type: TXT, values: [x]}, {name: a.b, type: TXT, values: [y]}]");
+
+    assertThat(names())
+        .containsExactly(
+            "DNSRecordSet z-mx", "DNSRecordSet z-a-b-txt", "DNSRecordSet z-a-b-txt-2", "DNSZone z");
+    assertThat(spec("DNSRecordSet", "z-mx").toString())
+        .isEqualTo("{\"name\":\"@\",\"type\":\"MX\",\"ttl\":60,\"values\":[\"10 m\"]}");
   }
 
   @Test
