@@ -72,6 +72,10 @@ final class BareServer implements AutoCloseable {
     return "127.0.0.1:" + port;
   }
 
+  List<String> log() {
+    return named.log();
+  }
+
   TsigKey key() {
     return key;
   }

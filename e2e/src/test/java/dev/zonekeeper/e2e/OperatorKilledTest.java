@@ -1,0 +1,115 @@
+package dev.zonekeeper.e2e;
+
+import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.zonekeeper.bench.load.ZoneContent;
+import dev.zonekeeper.cli.Main;
+import dev.zonekeeper.dns.net.Addresses;
+import dev.zonekeeper.kubernetes.ApiServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * An operator as a process of its own, with many resources, that is killed in the middle of its
+ * work.
+ */
+@ExtendWith(ApiServer.Extension.class)
+class OperatorKilledTest {
+  private static final int ZONES = 30;
+  private static final int RECORDS = 6;
+  private static final Duration START = Duration.ofSeconds(100);
+
+  private static String zone(int number) {
+    return "z%d.example".formatted(number);
+  }
+
+  @Test
+  void the_next_one_leaves_nothing_half_done_with_one_update_for_a_zone(
+      ApiServer api, @TempDir Path folder) throws IOException {
+    try (BareServer server =
+            new BareServer(
+                folder,
+                IntStream.range(0, ZONES)
+                    .mapToObj(OperatorKilledTest::zone)
+                    .toArray(String[]::new));
+        OperatorOnApi operator = OperatorOnApi.in(api, "killed", "killed-leases")) {
+      operator.stop();
+      operator.serverElsewhere(server);
+      for (int zone = 0; zone < ZONES; zone++) {
+        operator.apply(
+            manifest(
+                "DNSZone",
+                "z" + zone,
+                "zoneName: %s, clusterRef: elsewhere".formatted(zone(zone))));
+        for (int record = 0; record < RECORDS; record++) {
+          operator.apply(
+              manifest(
+                  "TXTRecord",
+                  "z%d-r%d".formatted(zone, record),
+                  "zoneRef: z%d, name: r%d, text: [a]".formatted(zone, record)));
+        }
+      }
+
+      try (Daemon first = process(operator, folder)) {
+        await()
+            .atMost(START)
+            .pollInterval(Duration.ofMillis(1))
+            .untilAsserted(() ->
+                assertThat(server.log())
+                    .as("%s", first)
+                    .anyMatch(line -> line.contains("adding an RR")));
+      }
+      // Only what the first one has written down says that these were ever in a zone.
+      for (int zone = 0; zone < ZONES; zone++) {
+        operator.delete("TXTRecord", "z%d-r0".formatted(zone));
+      }
+      operator.start();
+
+      for (int zone = 0; zone < ZONES; zone++) {
+        operator.awaitReason("DNSZone", "z" + zone, "Served");
+        operator.awaitReason("TXTRecord", "z%d-r%d".formatted(zone, RECORDS - 1), "Published");
+        ZoneContent content =
+            ZoneContent.transfer(
+                Addresses.parse(server.address()), Names.absolute(zone(zone)), server.key().tsig());
+        assertThat(new ZoneCopy(zone(zone), content).lines())
+            .filteredOn(line -> line.contains("TXT"))
+            .hasSize(RECORDS - 1)
+            .noneMatch(line -> line.startsWith("r0."));
+        assertThat(content.serial()).as("after an update by each, at most").isLessThanOrEqualTo(3);
+      }
+      assertThat(
+              operator
+                  .getIn("killed-leases", "coordination.k8s.io/v1", "Lease", "zonekeeper-operator")
+                  .at("/spec/holderIdentity")
+                  .asText())
+          .isEqualTo("first");
+    }
+  }
+
+  private static Daemon process(OperatorOnApi operator, Path folder) throws IOException {
+    return Daemon.java(
+        folder,
+        Map.of(
+            "KUBECONFIG",
+                Files.writeString(
+                        folder.resolve("kubeconfig"), operator.kubeconfig("killed-operator"))
+                    .toString(),
+            "POD_NAME", "first",
+            "POD_NAMESPACE", "killed",
+            "WATCH_NAMESPACES", "killed",
+            "LEASE_NAMESPACE", "killed-leases",
+            "OPERATOR_IMAGE", "none"),
+        Main.class,
+        "operator",
+        "--http-port=" + FreePorts.block(1));
+  }
+}
