@@ -3,14 +3,23 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.operator.server.NameServer;
+import dev.zonekeeper.operator.server.Serials;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
 
 /** Records as resources, on a real API server and in a {@code named} that somebody else runs. */
 @ExtendWith(ApiServer.Extension.class)
@@ -28,7 +37,7 @@ class DeclaredRecordsTest {
 
   @BeforeAll
   void aZoneElsewhere(@TempDir Path folder) throws Exception {
-    server = new BareServer(folder, ZONE, "2.0.192.in-addr.arpa");
+    server = new BareServer(folder, ZONE, "2.0.192.in-addr.arpa", "still.example");
     operator = OperatorOnApi.in(api, "records");
     operator.serverElsewhere(server);
     operator.apply(
@@ -207,6 +216,20 @@ class DeclaredRecordsTest {
     operator.start();
     operator.awaitReason("ARecord", "new", "Published");
     assertThat(serial()).isEqualTo(serial + 1);
+  }
+
+  @Test
+  void
+      the_serials_of_many_zones_are_asked_for_together_and_those_that_are_not_there_are_left_out() {
+    List<Name> zones = new ArrayList<>();
+    IntStream.range(0, 40).forEach(i -> zones.add(Names.absolute("none%d.example".formatted(i))));
+    zones.add(Names.absolute("still.example"));
+
+    assertThat(
+            Serials.of(
+                new NameServer(Addresses.parse(server.address()), Optional.of(server.key())),
+                zones))
+        .isEqualTo(Map.of(zones.getLast(), 1L));
   }
 
   private long serial() {

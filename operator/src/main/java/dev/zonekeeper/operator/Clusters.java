@@ -139,11 +139,7 @@ final class Clusters {
    * @param isOld whether it has the content of a resource before, and this one sees it first
    */
   record Target(
-      NameServer server, Place place, Optional<String> address, boolean isMade, boolean isOld) {
-    boolean isExternal() {
-      return address.isPresent();
-    }
-  }
+      NameServer server, Place place, Optional<String> address, boolean isMade, boolean isOld) {}
 
   /**
    * Sees to it that the zone is asked for where it is to be, and says where to change it.

@@ -1,6 +1,7 @@
 package dev.zonekeeper.operator;
 
 import dev.zonekeeper.operator.server.NameServer;
+import dev.zonekeeper.operator.server.Serials;
 import dev.zonekeeper.operator.server.ServerFailure;
 import dev.zonekeeper.operator.server.ServerFailure.Reason;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 
 /**
  * Asks for the serial of each zone every few seconds, and has those looked at that have another one
@@ -21,8 +23,8 @@ final class SerialWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SerialWatch.class);
   private static final Duration ROUND = Duration.ofSeconds(2);
 
-  /** After each question: idle zones shall cost next to nothing, however many there are. */
-  private static final Duration BETWEEN = Duration.ofMillis(15);
+  /** More for each zone: idle ones shall cost next to nothing, however many there are. */
+  private static final Duration PER_ZONE = Duration.ofMillis(2);
 
   private final Map<String, Watched> zones = new ConcurrentHashMap<>();
   private final Silence silence;
@@ -69,7 +71,7 @@ final class SerialWatch implements AutoCloseable {
         for (Thread one : asking) {
           one.join();
         }
-        Thread.sleep(ROUND);
+        Thread.sleep(ROUND.plus(PER_ZONE.multipliedBy(zones.size())));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -78,15 +80,17 @@ final class SerialWatch implements AutoCloseable {
 
   private void ask(NameServer server, List<Watched> all) {
     try {
+      Map<Name, Long> serials =
+          silence.isSilent(server)
+              ? Map.of()
+              : Serials.of(server, all.stream().map(zone -> zone.content.zone()).toList());
       for (Watched zone : all) {
-        if (isNews(server, zone.content)) {
+        Long serial = serials.get(zone.content.zone());
+        if (serial == null ? isNews(server, zone.content) : zone.content.isNews(serial)) {
           zone.content.doubt();
           zone.look.run();
         }
-        Thread.sleep(BETWEEN);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.error("zones could not be watched; they are in the next round", e);
     }

@@ -24,10 +24,15 @@ final class Silence {
    * @throws ServerFailure it was silent a moment ago
    */
   void check(NameServer server) throws ServerFailure {
-    Noted noted = silent.get(server.at());
-    if (noted != null && System.nanoTime() - noted.at < LEFT_ALONE.toNanos()) {
-      throw new ServerFailure(Reason.UNREACHABLE, noted.failure.getMessage(), noted.failure);
+    if (isSilent(server)) {
+      ServerFailure failure = silent.get(server.at()).failure;
+      throw new ServerFailure(Reason.UNREACHABLE, failure.getMessage(), failure);
     }
+  }
+
+  boolean isSilent(NameServer server) {
+    Noted noted = silent.get(server.at());
+    return noted != null && System.nanoTime() - noted.at < LEFT_ALONE.toNanos();
   }
 
   /** Notes why a server did not do what it was asked for, if that is silence. */

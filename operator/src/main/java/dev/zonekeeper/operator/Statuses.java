@@ -58,10 +58,10 @@ final class Statuses {
         Conditions.find(resource.getStatus(), Conditions.READY)
             .map(Condition::getReason)
             .orElse("");
-    boolean isWrong = TO_BE_MENDED.contains(ready.getReason());
-    boolean isMended = TO_BE_MENDED.contains(before) && ready.getStatus().equals("True");
-    if ((isWrong && !before.equals(ready.getReason())) || isMended) {
-      events.tell(resource, isWrong, ready.getReason(), ready.getMessage());
+    boolean isReady = ready.getStatus().equals("True");
+    if (!before.equals(ready.getReason())
+        && TO_BE_MENDED.contains(isReady ? before : ready.getReason())) {
+      events.tell(resource, !isReady, ready.getReason(), ready.getMessage());
     }
   }
 

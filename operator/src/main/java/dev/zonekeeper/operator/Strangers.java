@@ -1,7 +1,11 @@
 package dev.zonekeeper.operator;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * The servers that somebody else runs, together: whoever names some that do not answer must not
@@ -12,9 +16,17 @@ final class Strangers {
   static final String WAITING = "Waiting";
 
   private static final int AT_A_TIME = 8;
-  private static final Duration SOON = Duration.ofSeconds(1);
 
-  private final Semaphore places = new Semaphore(AT_A_TIME);
+  /** Should all who were called not come. */
+  private static final Duration AT_THE_LATEST = Duration.ofSeconds(30);
+
+  private final Resources resources;
+  private final SequencedMap<String, HasMetadata> waiting = new LinkedHashMap<>();
+  private int free = AT_A_TIME;
+
+  Strangers(Resources resources) {
+    this.resources = resources;
+  }
 
   /** Something that is done with one of them. */
   @FunctionalInterface
@@ -25,16 +37,31 @@ final class Strangers {
   /**
    * Does it if there is a place.
    *
+   * @param resource is looked at again when it is its turn
    * @throws NotReady there is none now
    */
-  <T, E extends Exception> T with(Deed<T, E> deed) throws NotReady, E {
-    if (!places.tryAcquire()) {
-      throw new NotReady(WAITING, "other servers outside of the cluster are being asked", SOON);
-    }
+  <T, E extends Exception> T with(HasMetadata resource, Deed<T, E> deed) throws NotReady, E {
+    enter(resource);
     try {
       return deed.run();
     } finally {
-      places.release();
+      leave().ifPresent(resources::ring);
     }
+  }
+
+  private synchronized void enter(HasMetadata resource) throws NotReady {
+    if (free == 0) {
+      waiting.put(resource.getMetadata().getUid(), resource);
+      throw new NotReady(
+          WAITING, "other servers outside of the cluster are being asked", AT_THE_LATEST);
+    }
+    waiting.remove(resource.getMetadata().getUid());
+    free--;
+  }
+
+  /** Returns who has waited longest. */
+  private synchronized Optional<HasMetadata> leave() {
+    free++;
+    return Optional.ofNullable(waiting.pollFirstEntry()).map(Map.Entry::getValue);
   }
 }

@@ -6,9 +6,11 @@ import dev.zonekeeper.operator.resource.ClusterBind9Provider;
 import dev.zonekeeper.operator.resource.ClusterBind9Provider.Tenant;
 import dev.zonekeeper.operator.resource.Conditions;
 import dev.zonekeeper.operator.resource.DnsZone;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
@@ -17,7 +19,30 @@ final class Tenancy {
   /** Reason of a zone that is below another's. */
   private static final String TAKEN = "ZoneTaken";
 
+  private static final String BY_NAME = "name";
+
   private Tenancy() {}
+
+  /** Has a controller's cache find zones by their names in DNS. */
+  static void index(IndexerResourceCache<DnsZone> zones) {
+    zones.addIndexer(
+        BY_NAME,
+        zone -> {
+          try {
+            return List.of(ZoneClaims.name(zone).toString());
+          } catch (IllegalArgumentException noName) {
+            return List.of();
+          }
+        });
+  }
+
+  /** The resources that ask for this name, or for one above it. */
+  private static List<DnsZone> around(Name name, Resources resources) {
+    return IntStream.range(0, name.labels())
+        .mapToObj(labels -> new Name(name, labels).toString())
+        .flatMap(above -> resources.by(BY_NAME, above, DnsZone.class))
+        .toList();
+  }
 
   /** Whether the provider lets the namespace have the zone. */
   static boolean allows(ClusterBind9Provider.Spec provider, String namespace, Name zone) {
@@ -87,7 +112,7 @@ final class Tenancy {
       DnsZone zone, Name name, Place place, Clusters clusters, Resources resources)
       throws NotReady {
     Comparator<DnsZone> first = firstAt(place);
-    for (DnsZone other : resources.all(DnsZone.class).toList()) {
+    for (DnsZone other : around(name, resources)) {
       if (first.compare(other, zone) >= 0) {
         continue;
       }

@@ -90,6 +90,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
 
   @Override
   public List<EventSource<?, DnsZone>> prepareEventSources(EventSourceContext<DnsZone> context) {
+    Tenancy.index(context.getPrimaryCache());
     return resources.keep(context, this::tellOthers);
   }
 
@@ -138,8 +139,13 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       throws InterruptedException {
     resources.awaitComplete();
     try {
-      return bring(zone, context);
+      return clusters.isExternal(clusters.placeOf(zone, ZoneClaims.name(zone)))
+          ? strangers.with(zone, () -> bring(zone, context))
+          : bring(zone, context);
     } catch (NotReady no) {
+      if (no.reason().equals(Strangers.WAITING)) {
+        return UpdateControl.<DnsZone>noUpdate().rescheduleAfter(no.pause());
+      }
       return notReady(zone, no.reason(), no.getMessage(), no.pause());
     } catch (ServerFailure failure) {
       return notReady(
@@ -178,9 +184,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       note(zone, context, target, imported, isElsewhereNow ? null : status(zone).declared());
       tellProvider(zone);
     }
-    return target.isExternal()
-        ? strangers.with(() -> bring(zone, name, target, context))
-        : bring(zone, name, target, context);
+    return bring(zone, name, target, context);
   }
 
   private UpdateControl<DnsZone> bring(
@@ -269,7 +273,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     Map<SetKey, Refusal> refused =
         zone.getSpec().importFrom().server() == null
             ? imports.bring(zone, name, target.server())
-            : strangers.with(() -> imports.bring(zone, name, target.server()));
+            : strangers.with(zone, () -> imports.bring(zone, name, target.server()));
     note(zone, context, target, true, status(zone).declared());
     if (refused.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
@@ -413,9 +417,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
 
   private UpdateControl<DnsZone> notReady(
       DnsZone zone, String reason, String message, Duration pause) {
-    if (!reason.equals(Strangers.WAITING)) { // else its records would be written to twice in a row
-      tellRecords(zone, message);
-    }
+    tellRecords(zone, message);
     DnsZoneStatus before = status(zone);
     ZoneContent content = contents.get(zone.getMetadata().getUid());
     DnsZoneStatus next =
@@ -475,7 +477,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       Name name = ZoneClaims.name(zone);
       Optional<NameServer> stays = clusters.withoutZone(zone, name);
       if (stays.isPresent()) {
-        strangers.with(() -> takeRecordsAway(zone, name, stays.get()));
+        strangers.with(zone, () -> takeRecordsAway(zone, name, stays.get()));
       }
     } catch (NotReady | IOException away) {
       if (away instanceof NotReady no && no.reason().equals(Strangers.WAITING)) {

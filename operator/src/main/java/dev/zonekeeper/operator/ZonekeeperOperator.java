@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.zonekeeper.kubernetes.Api;
@@ -8,6 +9,7 @@ import dev.zonekeeper.operator.resource.ClusterBind9Provider;
 import dev.zonekeeper.operator.resource.DnsRecord;
 import dev.zonekeeper.operator.resource.Kinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -94,7 +96,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             verdicts,
             serials,
             silence,
-            new Strangers(),
+            new Strangers(resources),
             new ZoneImport(clusters, client),
             events,
             clock));
@@ -135,7 +137,8 @@ public final class ZonekeeperOperator implements AutoCloseable {
     ObjectMapper json =
         new ObjectMapper()
             .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false)
-            .addMixIn(Quantity.class, AnyQuantity.class);
+            .addMixIn(Quantity.class, AnyQuantity.class)
+            .addMixIn(ObjectMeta.class, WithoutManagedFields.class);
     return new KubernetesClientBuilder()
         .withConfig(new ConfigBuilder(config).withHttp2Disable(true).build())
         .withHttpClientFactory(new JdkHttpClientFactory())
@@ -143,9 +146,14 @@ public final class ZonekeeperOperator implements AutoCloseable {
         .build();
   }
 
+  /** They are half of each resource, and of no use here. */
+  @JsonIgnoreProperties("managedFields")
+  private interface WithoutManagedFields {}
+
   private void configure(ConfigurationServiceOverrider sdk) {
     sdk.withKubernetesClient(client)
         .withCloseClientOnStop(false)
+        .withResourceCloner(new ShallowCopy())
         .checkingCRDAndValidateLocalModel(false)
         .withConcurrentReconciliationThreads(AT_A_TIME)
         .withExecutorService(
