@@ -23,6 +23,9 @@ import org.xbill.DNS.TextParseException;
 
 /** Resources for a cluster's zones, and for TXT records in each of them. */
 final class ManyRecords {
+  /** What each record says until it is changed. */
+  static final String FIRST_TEXT = "as it began";
+
   private static final String OURS = "/apis/zonekeeper.dev/v1alpha1/namespaces/default/";
   private static final String RECORDS = OURS + "txtrecords";
   private static final int AT_A_TIME = 16;
@@ -97,7 +100,7 @@ final class ManyRecords {
           "txtrecords",
           "TXTRecord",
           new Which(zone, i).resource(),
-          Map.of("name", "r" + i, "zoneRef", "z" + zone, "text", List.of("as it began")));
+          Map.of("name", "r" + i, "zoneRef", "z" + zone, "text", List.of(FIRST_TEXT)));
     }
   }
 
@@ -139,6 +142,8 @@ final class ManyRecords {
     long deadline = System.nanoTime() + atMost.toNanos();
     Set<String> missing = new HashSet<>();
     records.forEach(record -> missing.add(record.resource()));
+    // A busy server ends watches, and to list all anew each time would be much of what is measured.
+    String version = "";
     while (!missing.isEmpty()) {
       Duration rest = Duration.ofNanos(deadline - System.nanoTime());
       if (!rest.isPositive()) {
@@ -147,15 +152,25 @@ final class ManyRecords {
                 .formatted(
                     missing.size(), records.size(), atMost.toSeconds(), missing.iterator().next()));
       }
-      try (Stream<JsonNode> changes = api.watch(RECORDS, rest)) {
+      if (version.isEmpty()) {
+        JsonNode all = api.list(RECORDS);
+        all.path("items").forEach(record -> note(record, missing));
+        version = all.at("/metadata/resourceVersion").asText();
+      }
+      try (Stream<JsonNode> changes = api.watch(RECORDS, version, rest)) {
         Iterator<JsonNode> each = changes.iterator();
         while (!missing.isEmpty() && each.hasNext()) {
           JsonNode record = each.next();
-          if (isPublished(record)) {
-            missing.remove(record.at("/metadata/name").asText());
-          }
+          note(record, missing);
+          version = record.at("/metadata/resourceVersion").asText();
         }
       }
+    }
+  }
+
+  private static void note(JsonNode record, Set<String> missing) {
+    if (isPublished(record)) {
+      missing.remove(record.at("/metadata/name").asText());
     }
   }
 

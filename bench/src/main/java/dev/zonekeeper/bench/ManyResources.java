@@ -3,6 +3,7 @@ package dev.zonekeeper.bench;
 import dev.zonekeeper.bench.ManyRecords.Which;
 import dev.zonekeeper.bench.kubernetes.ControlPlane;
 import dev.zonekeeper.bench.load.Samples;
+import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.lab.ClusterStatus;
 import dev.zonekeeper.lab.LabCluster;
 import java.io.IOException;
@@ -11,6 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Update;
 
 /**
  * An operator that comes to 1,000 zones with 20,000 records, all declared already: how long until
@@ -21,6 +26,7 @@ final class ManyResources implements Benchmark {
   private static final double LIMIT_SECONDS = 120;
   private static final double LIMIT_UPDATES = 2;
   private static final double LIMIT_MILLIS = 1_000;
+  private static final double LIMIT_DRIFT_SECONDS = 10;
   private static final double LIMIT_REQUESTS = 5;
   private static final Duration PASS = Duration.ofMinutes(15);
   private static final Duration CHANGE = Duration.ofSeconds(30);
@@ -39,7 +45,13 @@ final class ManyResources implements Benchmark {
   public List<Row> run(Workbench bench) throws IOException, InterruptedException {
     int zones = bench.settings().choose(50, 1_000);
     LabCluster cluster = bench.cluster(3, 2, zones);
-    ClusterStatus status = cluster.awaitWhole();
+    ClusterStatus status =
+        cluster.await(
+            "all members have all zones",
+            CHANGE.multipliedBy(2),
+            now ->
+                now.whole()
+                    && now.members().stream().allMatch(member -> member.serials().size() >= zones));
     bench.say("Starting a Kubernetes API without nodes");
     try (ControlPlane plane = bench.newControlPlane()) {
       ManyRecords records = new ManyRecords(plane.api(), zones, RECORDS_OF_A_ZONE);
@@ -50,6 +62,7 @@ final class ManyResources implements Benchmark {
       Rest without = scene.rest();
       List<Row> rows = new ArrayList<>(scene.firstPass());
       rows.add(scene.changes());
+      rows.add(scene.drift(cluster.key()));
       rows.add(scene.restart());
       rows.add(scene.restBeside(without));
       return rows;
@@ -122,6 +135,36 @@ final class ManyResources implements Benchmark {
           "<= " + Figures.millis(LIMIT_MILLIS),
           samples.millis(100) <= LIMIT_MILLIS,
           "median " + Figures.millis(samples.millis(50)));
+    }
+
+    /** Somebody deletes a declared record in each of some zones at once. */
+    Row drift(TsigKey key) throws IOException {
+      InetSocketAddress leader = status.leading().orElseThrow().dnsAddress();
+      SimpleResolver somebody = new SimpleResolver(leader);
+      somebody.setTSIGKey(key.tsig());
+      List<Which> some =
+          IntStream.range(0, 10).mapToObj(i -> new Which(i * zones / 10, 2)).toList();
+      long start = System.nanoTime();
+      for (Which record : some) {
+        Update update = new Update(Name.fromString(Workbench.zoneName(record.zone()), Name.root));
+        update.delete(record.name());
+        if (somebody.send(update).getRcode() != Rcode.NOERROR) {
+          throw new IOException(record.name() + " could not be deleted");
+        }
+      }
+      for (Which record : some) {
+        try (TextProbe probe =
+            new TextProbe(List.of(leader), record.name(), ManyRecords.FIRST_TEXT)) {
+          long _ = probe.await(CHANGE.multipliedBy(2));
+        }
+      }
+      double seconds = (System.nanoTime() - start) / 1e9;
+      return row(
+          "declared records deleted by an update until all are back",
+          "%.1f s".formatted(seconds),
+          "<= %.0f s".formatted(LIMIT_DRIFT_SECONDS),
+          seconds <= LIMIT_DRIFT_SECONDS,
+          "in %d zones".formatted(some.size()));
     }
 
     /** Another operator finds what was changed while there was none. */

@@ -81,16 +81,24 @@ public final class ApiClient implements AutoCloseable {
     return send("GET", path, "application/json", "");
   }
 
+  /** All objects of a kind, as one list. */
+  public JsonNode list(String path) throws IOException, InterruptedException {
+    return parsed(get(path));
+  }
+
   /**
-   * All objects of a kind as they are, and then each change as it comes, until the server ends it;
-   * close it.
+   * Each change of the objects of a kind as it comes, until the server ends it; close it. Where it
+   * cannot go on from there, the last one is a {@code Status}.
    *
    * @param path of all objects of the kind
+   * @param since the version of a list, or of the last change that was seen
    * @param atMost how long the server goes on, in whole seconds; it may end sooner
    */
-  public Stream<JsonNode> watch(String path, Duration atMost)
+  public Stream<JsonNode> watch(String path, String since, Duration atMost)
       throws IOException, InterruptedException {
-    String query = "?watch=1&timeoutSeconds=" + Math.max(1, atMost.toSeconds());
+    String query =
+        "?watch=1&resourceVersion=%s&timeoutSeconds=%d"
+            .formatted(since, Math.max(1, atMost.toSeconds()));
     HttpResponse<Stream<String>> answer =
         http.send(request(path + query).build(), BodyHandlers.ofLines());
     return answer.body().map(ApiClient::parsed).map(event -> event.path("object"));
