@@ -104,7 +104,7 @@ spec:
                 description: The generation of the spec that this is about.
                 type: integer
               zonesCount:
-                description: How many DNSZones are on its cluster by it.
+                description: "How many DNSZones ask for it, and may."
                 type: integer
             type: object
             x-kubernetes-preserve-unknown-fields: true

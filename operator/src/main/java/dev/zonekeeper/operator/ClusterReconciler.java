@@ -138,15 +138,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
     return (int)
         resources
             .all(DnsZone.class)
-            .filter(zone -> {
-              try {
-                return clusters
-                    .placeOf(zone, ZoneClaims.name(zone))
-                    .equals(new Place(namespace, name));
-              } catch (NotReady | IllegalArgumentException elsewhere) {
-                return false;
-              }
-            })
+            .filter(zone -> clusters.asksFor(zone, new Place(namespace, name)))
             .count();
   }
 

@@ -18,7 +18,6 @@ import dev.zonekeeper.operator.resource.DnsZoneSpec;
 import dev.zonekeeper.operator.resource.DnsZoneStatus;
 import dev.zonekeeper.operator.server.NameServer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -26,11 +25,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +60,7 @@ final class Clusters {
   private final Api api;
   private final Followers followers;
   private final LeftOver leftOver;
+  private final KeySecrets keys;
   private final boolean isAllSeen;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
 
@@ -96,6 +94,7 @@ final class Clusters {
       boolean isAllSeen) {
     this.followers = followers;
     this.leftOver = leftOver;
+    this.keys = new KeySecrets(client);
     this.isAllSeen = isAllSeen;
     this.resources = resources;
     this.client = client;
@@ -129,6 +128,15 @@ final class Clusters {
               .formatted(spec.clusterProviderRef(), namespace, name.toString(true)));
     }
     return new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef());
+  }
+
+  /** Whether a zone asks for this cluster, and may. */
+  boolean asksFor(DnsZone zone, Place place) {
+    try {
+      return placeOf(zone, ZoneClaims.name(zone)).equals(place);
+    } catch (NotReady | IllegalArgumentException elsewhere) {
+      return false;
+    }
   }
 
   /**
@@ -478,28 +486,8 @@ final class Clusters {
    */
   NameServer outside(String namespace, String address, DnsZoneSpec.Key keySecret) throws NotReady {
     Optional<TsigKey> key =
-        keySecret == null ? Optional.empty() : Optional.of(key(namespace, keySecret));
+        keySecret == null ? Optional.empty() : Optional.of(keys.of(namespace, keySecret));
     return new NameServer(resolved(address), key);
-  }
-
-  private TsigKey key(String namespace, DnsZoneSpec.Key from) throws NotReady {
-    Secret secret = client.secrets().inNamespace(namespace).withName(from.name()).get();
-    String data =
-        secret == null || secret.getData() == null ? null : secret.getData().get(from.key());
-    if (data == null) {
-      throw new NotReady(
-          "KeyNotFound",
-          "Secret %s has no %s; expected a key in BIND's syntax".formatted(from.name(), from.key()),
-          SOON);
-    }
-    try {
-      return TsigKey.parse(new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
-          .getFirst();
-    } catch (IllegalArgumentException | java.util.NoSuchElementException _) {
-      throw new NotReady(
-          "KeyNotFound",
-          "%s of Secret %s is no key in BIND's syntax".formatted(from.key(), from.name()));
-    }
   }
 
   /** An address or a name, with or without a port. */

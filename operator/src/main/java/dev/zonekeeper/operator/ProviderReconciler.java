@@ -15,7 +15,6 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -76,8 +75,7 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
             isThere ? "ClusterFound" : "ClusterNotFound",
             (isThere ? "its zones are on " : "there is no ") + place,
             clock.instant());
-    long zones =
-        zones(provider).filter(zone -> Clusters.placeWas(zone).equals(Optional.of(place))).count();
+    long zones = zones(provider).filter(zone -> clusters.asksFor(zone, place)).count();
     return statuses
         .next(
             provider,

@@ -179,10 +179,14 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     }
     if (!target.place().path().equals(status(zone).cluster())
         || !target.address().equals(Optional.ofNullable(server))) {
-      // Where it is must be known to whoever deletes it, from before there is anything.
       Boolean imported = target.isOld() ? Boolean.TRUE : status(zone).imported();
-      note(zone, context, target, imported, isElsewhereNow ? null : status(zone).declared());
-      tellProvider(zone);
+      DnsZoneStatus there =
+          at(zone, target, imported, isElsewhereNow ? null : status(zone).declared());
+      if (target.address().isPresent() && server == null) {
+        zone.setStatus(there); // nothing is made there: it is written down with the first record
+      } else {
+        note(zone, context, there); // whoever deletes it must know, from before there is anything
+      }
     }
     return bring(zone, name, target, context);
   }
@@ -202,7 +206,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
               target.server(),
               new Goal(
                   declared, takesOver(claims, declared), soa -> ZoneHead.next(zone.getSpec(), soa)),
-              kept -> note(zone, context, target, isImported, words(kept)));
+              kept -> note(zone, context, at(zone, target, isImported, words(kept))));
       Map<String, Refusal> refused = refused(claims, declared, outcome);
       judge(zone, claims, refused);
       serials.watch(zone.getMetadata().getUid(), content, () -> resources.ring(zone));
@@ -274,7 +278,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         zone.getSpec().importFrom().server() == null
             ? imports.bring(zone, name, target.server())
             : strangers.with(zone, () -> imports.bring(zone, name, target.server()));
-    note(zone, context, target, true, status(zone).declared());
+    note(zone, context, at(zone, target, true, status(zone).declared()));
     if (refused.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
     } else {
@@ -306,27 +310,23 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     return kept.stream().sorted().map(SetKey::toString).toList();
   }
 
-  /**
-   * Writes down what must be known to whoever comes after this process. All other fields stay as
-   * they are: what is not said again would be gone.
-   */
-  private static void note(
-      DnsZone zone,
-      Context<DnsZone> context,
-      Target target,
-      Boolean imported,
-      List<String> declared) {
+  /** All other fields stay as they are: what is not said again would be gone. */
+  private static DnsZoneStatus at(
+      DnsZone zone, Target target, Boolean imported, List<String> declared) {
     DnsZoneStatus now = status(zone);
-    DnsZoneStatus next =
-        new DnsZoneStatus(
-            now.conditions(),
-            now.observedGeneration(),
-            target.place().path(),
-            now.serial(),
-            now.recordsCount(),
-            imported,
-            declared,
-            target.address().orElse(null));
+    return new DnsZoneStatus(
+        now.conditions(),
+        now.observedGeneration(),
+        target.place().path(),
+        now.serial(),
+        now.recordsCount(),
+        imported,
+        declared,
+        target.address().orElse(null));
+  }
+
+  /** Writes down what must be known to whoever comes after this process. */
+  private static void note(DnsZone zone, Context<DnsZone> context, DnsZoneStatus next) {
     DnsZone copy = new DnsZone();
     copy.setMetadata(zone.getMetadata());
     Statuses.writeNow(copy, next, context);

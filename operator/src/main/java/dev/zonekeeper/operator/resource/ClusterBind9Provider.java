@@ -74,6 +74,6 @@ public final class ClusterBind9Provider
       List<Condition> conditions,
       @JsonPropertyDescription("The generation of the spec that this is about.")
           Long observedGeneration,
-      @JsonPropertyDescription("How many DNSZones are on its cluster by it.") Integer zonesCount)
+      @JsonPropertyDescription("How many DNSZones ask for it, and may.") Integer zonesCount)
       implements Conditions.Holder {}
 }
