@@ -61,12 +61,10 @@ final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
   @Override
   public UpdateControl<R> reconcile(R record, Context<R> context) throws InterruptedException {
     resources.awaitComplete();
-    if (record.isMarkedForDeletion()) {
-      return UpdateControl.noUpdate();
+    if (!record.isMarkedForDeletion()) {
+      status(record).ifPresent(next -> statuses.replace(record, next, context));
     }
-    return status(record)
-        .map(next -> statuses.next(record, next))
-        .orElseGet(UpdateControl::noUpdate);
+    return UpdateControl.noUpdate();
   }
 
   /** Empty: not all zones have looked at it yet. */

@@ -2,6 +2,7 @@ package dev.zonekeeper.operator;
 
 import dev.zonekeeper.operator.resource.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -48,19 +49,31 @@ final class Statuses {
     if (status.equals(resource.getStatus())) {
       return UpdateControl.noUpdate();
     }
-    Conditions.find(status, Conditions.READY).ifPresent(ready -> tell(resource, ready));
+    tell(resource, resource.getStatus(), status);
     return UpdateControl.patchStatus(only(resource, status));
   }
 
+  /**
+   * Writes it for kinds of which there are thousands: it costs the API server less, but fails, and
+   * is tried again, when somebody has changed the resource meanwhile.
+   */
+  <T extends Conditions.Holder, R extends CustomResource<?, T>> void replace(
+      R resource, T status, Context<R> context) {
+    T before = resource.getStatus();
+    if (!status.equals(before)) {
+      resource.setStatus(status);
+      var _ = context.resourceOperations().updatePrimaryStatus(resource);
+      tell(resource, before, status);
+    }
+  }
+
   /** Not all that becomes ready: there would be thousands of events at once. */
-  private void tell(CustomResource<?, ? extends Conditions.Holder> resource, Condition ready) {
-    String before =
-        Conditions.find(resource.getStatus(), Conditions.READY)
-            .map(Condition::getReason)
-            .orElse("");
+  private void tell(HasMetadata resource, Conditions.Holder before, Conditions.Holder now) {
+    String was = Conditions.find(before, Conditions.READY).map(Condition::getReason).orElse("");
+    Condition ready = Conditions.find(now, Conditions.READY).orElseThrow();
     boolean isReady = ready.getStatus().equals("True");
-    if (!before.equals(ready.getReason())
-        && TO_BE_MENDED.contains(isReady ? before : ready.getReason())) {
+    if (!was.equals(ready.getReason())
+        && TO_BE_MENDED.contains(isReady ? was : ready.getReason())) {
       events.tell(resource, !isReady, ready.getReason(), ready.getMessage());
     }
   }
