@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -238,7 +239,22 @@ class DeclaredInstancesTest {
         """
             .formatted(id));
     awaitTold("192.0.2.7:53");
-    operator.apply(instance("hearing", "clusterRef: telling"), pod("hearing"));
+    operator.apply(instance("hearing", "clusterRef: telling, replicas: 1"), pod("hearing"));
+    await().atMost(OperatorOnApi.SOON).until(() -> isThere(deployment("hearing")));
+    operator
+        .client()
+        .apps()
+        .deployments()
+        .inNamespace(NAMESPACE)
+        .withName("hearing")
+        .editStatus(all ->
+            new DeploymentBuilder(all)
+                .withNewStatus()
+                .withObservedGeneration(1L)
+                .withReplicas(1)
+                .withUpdatedReplicas(1)
+                .endStatus()
+                .build());
     operator
         .client()
         .pods()

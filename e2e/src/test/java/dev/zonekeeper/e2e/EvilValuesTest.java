@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +35,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EvilValuesTest {
   /** Ends a string, a statement, a block and a line, and is no longer than an address may be. */
   private static final String EVIL = "\";};\nevil TXT x";
+
+  /**
+   * Types of Kubernetes' own, which are handed on as they are: all their texts are tried at once.
+   */
+  private static final Set<String> OF_KUBERNETES =
+      Set.of(
+          "access",
+          "annotations",
+          "labels",
+          "nodeAffinity",
+          "nodeSelector",
+          "resources",
+          "tolerations");
 
   private static final String KEY = "keySecret: {name: elsewhere-key, key: key}";
   private static final String SERVER = "nameServers: [{hostname: ns.example.net.}]";
@@ -117,24 +131,36 @@ class EvilValuesTest {
           ChartRelease.yaml(
               manifest(kind, "%s-%d".formatted(HasMetadata.getSingular(type), good.size()), spec)));
     }
+    String where = Namespaced.class.isAssignableFrom(type) ? operator.namespace() : null;
     List<TextField> fields = TextField.of(HasMetadata.getPlural(type));
     assertThat(fields).isNotEmpty();
 
+    JsonNode handedOn = good.getFirst();
     for (TextField field : fields) {
       JsonNode resource =
           field.setIn(Collections.max(good, Comparator.comparingInt(field::depthIn)), EVIL);
-      String where = Namespaced.class.isAssignableFrom(type) ? operator.namespace() : null;
       try {
-        operator.applyIn(where, resource.toString());
+        operator.rehearseIn(where, resource.toString());
       } catch (KubernetesClientException refused) {
         assertThat(refused.getStatus().getMessage()).as("%s", field).contains(field.name());
         continue;
       }
-      operator.awaitSeen(where, kind, resource.at("/metadata/name").asText());
-      assertThat(files()).as("%s", field).noneMatch(file -> file.contains("evil"));
+      if (Collections.disjoint(field.path(), OF_KUBERNETES)) {
+        assertHarmless(where, resource);
+      } else {
+        handedOn = field.setIn(handedOn, EVIL);
+      }
     }
+    assertHarmless(where, handedOn);
 
     assertThat(server.ask("evil.example.com", "TXT")).isEmpty();
+  }
+
+  private void assertHarmless(String where, JsonNode resource) {
+    operator.applyIn(where, resource.toString());
+    operator.awaitSeen(
+        where, resource.path("kind").asText(), resource.at("/metadata/name").asText());
+    assertThat(files()).as("%s", resource).noneMatch(file -> file.contains("evil"));
   }
 
   /** All that pods are given to read. */

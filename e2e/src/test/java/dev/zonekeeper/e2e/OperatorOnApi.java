@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +49,9 @@ final class OperatorOnApi implements AutoCloseable {
 
   private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Those that have the definitions. */
+  private static final Set<ApiServer> DEFINED = ConcurrentHashMap.newKeySet();
 
   private final ApiServer server;
   private final KubernetesClient client;
@@ -79,6 +83,16 @@ final class OperatorOnApi implements AutoCloseable {
             .withConfig(Config.fromKubeconfig(server.kubeconfig(server.token())))
             .withHttpClientFactory(new JdkHttpClientFactory())
             .build();
+    if (DEFINED.add(server)) {
+      define();
+    }
+    namespace(namespace);
+    watched.forEach(this::namespace);
+    applyIn(null, chart("{}"));
+    start();
+  }
+
+  private void define() throws IOException {
     try (Stream<Path> definitions = Files.list(Repository.root().resolve("deploy/operator/crds"))) {
       for (Path file : definitions.toList()) {
         applyIn("default", Files.readString(file));
@@ -88,10 +102,6 @@ final class OperatorOnApi implements AutoCloseable {
         .atMost(SOON)
         .ignoreExceptions()
         .until(() -> Kinds.all().stream().allMatch(kind -> client.resources(kind).list() != null));
-    namespace(namespace);
-    watched.forEach(this::namespace);
-    applyIn(null, chart("{}"));
-    start();
   }
 
   /** What the chart makes for this operator, with more values. */
@@ -263,12 +273,15 @@ final class OperatorOnApi implements AutoCloseable {
 
   /** Has the API server look at manifests, and changes nothing. */
   void rehearse(String yaml) {
+    rehearseIn(namespace, yaml);
+  }
+
+  void rehearseIn(String where, String yaml) {
     for (HasMetadata object : objects(yaml)) {
       var _ =
-          client
-              .resource(object)
-              .inNamespace(namespace)
+          (where == null ? client.resource(object) : client.resource(object).inNamespace(where))
               .dryRun()
+              .fieldManager("somebody")
               .forceConflicts()
               .serverSideApply();
     }

@@ -152,12 +152,21 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
           zone,
           failure.reason().word(),
           failure.getMessage(),
-          failure.reason() == Reason.NOT_SERVED ? SOON : LATER);
+          failure.reason() == Reason.NOT_SERVED || isFreshTrouble(zone) ? SOON : LATER);
     } catch (IllegalArgumentException wrong) {
       return notReady(zone, "Invalid", wrong.getMessage(), NotReady.LONG);
     } catch (IOException away) {
       return notReady(zone, "ClusterUnreachable", away.getMessage(), LATER);
     }
+  }
+
+  /** Members take a moment for a new key, or a new right. */
+  private boolean isFreshTrouble(DnsZone zone) {
+    return Conditions.find(zone.getStatus(), Conditions.READY)
+        .filter(ready -> ready.getStatus().equals("False"))
+        .map(ready -> Instant.parse(ready.getLastTransitionTime()))
+        .map(since -> since.plus(LATER).isAfter(clock.instant()))
+        .orElse(true);
   }
 
   private UpdateControl<DnsZone> bring(DnsZone zone, Context<DnsZone> context)
