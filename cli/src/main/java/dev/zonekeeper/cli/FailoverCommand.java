@@ -1,8 +1,10 @@
 package dev.zonekeeper.cli;
 
 import dev.zonekeeper.control.ForcedFailover;
+import dev.zonekeeper.control.Loss;
 import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.Place;
+import dev.zonekeeper.control.StatusReader;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,8 +44,8 @@ final class FailoverCommand implements Callable<Integer> {
     place.named(to);
     if (!force || !acceptDataLoss) {
       throw OperationFailed.refused(
-          "a forced failover may lose acknowledged updates; if you mean it, give both --force and"
-              + " --accept-data-loss");
+          "a forced failover may lose acknowledged updates: %s. If you mean it, give both --force and --accept-data-loss"
+              .formatted(Loss.inWords(new StatusReader(place).read(), to)));
     }
     long epoch = new ForcedFailover(place, terminal, terminal.clock()).to(to);
     terminal.out().printf("%s leads, epoch %d%n", to, epoch);

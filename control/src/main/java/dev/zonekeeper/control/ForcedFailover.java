@@ -50,6 +50,7 @@ public final class ForcedFailover {
     ClusterStatus status = reader.read();
     MemberStatus member = status.member(to);
     check(status, member);
+    progress.say("What is lost by this: " + Loss.inWords(status, to));
     Duration duration = place.leaseDuration(to);
     try (LeaseStore store = place.openLease()) {
       give(store, lease -> next(lease, status, member, duration));

@@ -237,9 +237,18 @@ final class OutagesTest {
         .atMost(LocalCluster.HEALING)
         .until(() -> cluster.status().leader() == null);
 
-    cluster
-        .zonekeeper("failover", "--force", "--accept-data-loss", "--to", behind.name())
-        .expect(0);
+    String[] loss = {
+      "secondary-0 has example.com up to serial ",
+      before.leader() + " had all that was acknowledged since " + behind.name()
+    };
+    assertThat(cluster.zonekeeper("failover", "--to", behind.name()).expect(2).err())
+        .contains(loss);
+    assertThat(
+            cluster
+                .zonekeeper("failover", "--force", "--accept-data-loss", "--to", behind.name())
+                .expect(0)
+                .err())
+        .contains(loss);
     cluster.awaitStatus("it leads", s -> behind.name().equals(s.leader()));
     lost.forEach(cluster::start);
     ClusterStatus after = cluster.awaitWhole();
