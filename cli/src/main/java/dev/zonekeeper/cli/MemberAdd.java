@@ -5,6 +5,8 @@ import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.MemberAddition;
 import dev.zonekeeper.control.MemberStart;
 import dev.zonekeeper.control.OperationFailed;
+import dev.zonekeeper.control.Place;
+import dev.zonekeeper.control.Scaling;
 import dev.zonekeeper.dns.net.Addresses;
 import java.io.IOException;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = "Make a member, start it, and wait until it has all data.")
 final class MemberAdd implements Callable<Integer> {
   private final Terminal terminal;
-  @Mixin private DirOption dir;
+  @Mixin private PlaceOption where;
 
   @Parameters(
       arity = "0..1",
@@ -45,8 +47,11 @@ final class MemberAdd implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, OperationFailed {
-    ClusterFolder folder = dir.folder();
     ClusterFile.Kind kind = secondary ? ClusterFile.Kind.SECONDARY : ClusterFile.Kind.PRIMARY;
+    Place place = where.place();
+    if (!(place instanceof ClusterFolder folder)) {
+      throw OperationFailed.refused(Scaling.toAdd(place.cluster(), kind));
+    }
     ClusterFile.Member added =
         new MemberAddition(
                 folder,

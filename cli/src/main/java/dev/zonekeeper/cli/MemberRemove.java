@@ -1,7 +1,10 @@
 package dev.zonekeeper.cli;
 
+import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.MemberRemoval;
 import dev.zonekeeper.control.OperationFailed;
+import dev.zonekeeper.control.Place;
+import dev.zonekeeper.control.Scaling;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description = "Take a member out, be it up or down; if it leads it hands over first.")
 final class MemberRemove implements Callable<Integer> {
   private final Terminal terminal;
-  @Mixin private DirOption dir;
+  @Mixin private PlaceOption where;
 
   @Parameters(paramLabel = "NAME", description = "Such as primary-0.")
   private String name;
@@ -26,11 +29,15 @@ final class MemberRemove implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, OperationFailed {
+    Place place = where.place();
+    if (!(place instanceof ClusterFolder folder)) {
+      throw OperationFailed.refused(Scaling.toRemove(place.cluster(), place.named(name)));
+    }
     terminal
         .out()
         .printf(
             "%s is no member any more; what it had is in %s%n",
-            name, new MemberRemoval(dir.folder(), terminal, terminal.clock()).remove(name));
+            name, new MemberRemoval(folder, terminal, terminal.clock()).remove(name));
     return 0;
   }
 }

@@ -193,6 +193,8 @@ class RefusalsTest {
           status --kubernetes                     | POD_NAMESPACE is not in the environment
           switchover --kubernetes                 | run it in a pod of the cluster
           zone add example.org --kubernetes       | run it in a pod of the cluster
+          member add --kubernetes                 | run it in a pod of the cluster
+          member remove a --kubernetes            | run it in a pod of the cluster
           switchover --kubernetes --dir /tmp      | are mutually exclusive
           failover --to a --force --accept-data-loss --kubernetes | run it in a pod of the cluster
           """)
