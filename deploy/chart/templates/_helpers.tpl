@@ -18,6 +18,12 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
 {{- end }}
 
+{{/* Annotations of what outlives the release. A Kustomization of Flux does not know Helm's. */}}
+{{- define "zonekeeper.kept" -}}
+helm.sh/resource-policy: keep
+kustomize.toolkit.fluxcd.io/prune: disabled
+{{- end }}
+
 {{- define "zonekeeper.image" -}}
 {{- $repository := required "image.repository: expected where your registry has the image, such as registry.example.com/dns/zonekeeper" .Values.image.repository -}}
 {{- if .Values.image.digest -}}

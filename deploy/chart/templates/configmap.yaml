@@ -51,4 +51,4 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}

@@ -12,7 +12,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -23,7 +23,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
 rules:
   # Who leads. A list or watch of one name is allowed when it asks for metadata.name={{ $cluster }}.
   - apiGroups: [coordination.k8s.io]
@@ -79,7 +79,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

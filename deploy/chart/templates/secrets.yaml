@@ -12,7 +12,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
     {{- with $clusterKeys.changed }}
     zonekeeper.dev/key-changed: {{ quote . }}
     {{- end }}
@@ -30,7 +30,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
 type: Opaque
 {{- if not .Values.keys.existingSecret }}
 ---
@@ -54,7 +54,7 @@ metadata:
   labels:
     {{- include "zonekeeper.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "zonekeeper.kept" . | nindent 4 }}
 type: Opaque
 data:
   {{- range .Values.keys.clients }}

@@ -361,6 +361,16 @@ final class ChartObjectsTest {
   }
 
   @Test
+  void what_helm_keeps_flux_does_not_prune() {
+    assertThat(release.all())
+        .map(object -> object.at("/metadata/annotations"))
+        .filteredOn(annotations -> annotations.has("helm.sh/resource-policy"))
+        .map(annotations -> annotations.path("kustomize.toolkit.fluxcd.io/prune").asText())
+        .hasSize(7)
+        .containsOnly("disabled");
+  }
+
+  @Test
   void the_peer_port_is_for_members_of_the_cluster_alone() throws IOException {
     try (ChartRelease closed =
         ChartRelease.with(
