@@ -84,6 +84,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final Wakefulness wakefulness = new Wakefulness(System::nanoTime);
   private final PrometheusMeterRegistry metrics =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final GatewayCounters counters = new GatewayCounters(metrics);
   private final ElectionLoop election;
   private final LeaseKeeper lease;
   private final CommitDesk desk;
@@ -182,7 +183,6 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     parts.roleFile().write("standby");
     follow.zones(named.plan().ids());
     desk.zones(named.plan().zones(), Set.of(), Set.of());
-    GatewayCounters counters = new GatewayCounters(metrics);
     ClientKeys clientKeys = parts.clientKeys();
     this.replies = new Replies(clientKeys::ring);
     this.growth = Growth.of(parts.server(), parts.files(), parts.settings().data(), named::zones);
@@ -455,6 +455,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         leads ? desk.committed() : Map.of(),
         member.lacking(),
         leads ? member.wishes().status() : null,
+        counters.limits().heldBack(),
         leads ? Duration.ZERO : follow.follower().lag());
   }
 

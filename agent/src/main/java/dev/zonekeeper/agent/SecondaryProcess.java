@@ -211,6 +211,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
         Map.of(),
         Map.of(),
         null,
+        List.of(),
         follow.follower().lag());
   }
 

@@ -2,6 +2,7 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.status.ClusterFileStatus;
+import dev.zonekeeper.cluster.status.HeldBack;
 import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
@@ -29,6 +30,7 @@ final class StatusParts {
       Map<Name, ZoneSerial> committed,
       Map<Name, MemberZones.Lacking> lacking,
       ClusterFileStatus clusterFile,
+      List<HeldBack> heldBack,
       Duration lag) {
     boolean healthy = named.isHealthy();
     Map<String, Long> serials = new TreeMap<>();
@@ -66,6 +68,7 @@ final class StatusParts {
         lastHeldBy(lacking),
         lines,
         clusterFile,
+        heldBack,
         lag.toMillis());
   }
 

@@ -1,6 +1,7 @@
 package dev.zonekeeper.cli;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.status.HeldBack;
 import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.control.ClusterStatus;
 import dev.zonekeeper.dns.net.Addresses;
@@ -39,6 +40,11 @@ final class StatusTable {
             text.append(
                 "%nThe cluster is not yet what the cluster file asks for: %s%n".formatted(why)));
     status.damaged().forEach(sentence -> text.append("%n%s%n".formatted(sentence)));
+    for (MemberStatus member : status.members()) {
+      for (HeldBack held : member.heldBack()) {
+        text.append("%n%s holds back %s: %s%n".formatted(member.name(), held.who(), held.why()));
+      }
+    }
     return text.toString();
   }
 

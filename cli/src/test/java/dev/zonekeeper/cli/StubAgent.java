@@ -168,6 +168,7 @@ public final class StubAgent {
         Map.of(),
         serials,
         leads ? new ClusterFileStatus(cluster.digest(), null, Map.of()) : null,
+        List.of(),
         0L);
   }
 

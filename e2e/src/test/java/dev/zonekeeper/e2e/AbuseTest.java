@@ -101,6 +101,9 @@ final class AbuseTest {
     assertThat(Answers.at(leader.dnsAddress(), names.getFirst(), "A")).hasSize(100);
     assertThat(Metrics.of(leader).sum("zonekeeper_limits_reached_total", "limit=\"changes\""))
         .isPositive();
+    assertThat(Metrics.of(leader).sum("zonekeeper_held_back", "who=\"zone example.com.\"")).isOne();
+    assertThat(cluster.zonekeeper("status").out())
+        .contains(leader.name() + " holds back zone example.com.: an update that changes too many");
     for (int i = 0; i < 110; i += 55) {
       String[] some = names.subList(i, i + 55).toArray(String[]::new);
       Updates.sendUntilTaken(leader.dnsAddress(), () -> Updates.delete(key, some));

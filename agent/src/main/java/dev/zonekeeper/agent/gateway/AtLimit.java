@@ -1,19 +1,26 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.cluster.status.HeldBack;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells who is held back so that the others are not: a metric counts how often, by limit, and a
- * line in the log, once in a while for each limit, has the name. Thread-safe.
+ * Tells who is held back so that the others are not: a metric counts how often, by limit; another
+ * one and the status name the last few at each limit, and so does the log once in a while.
+ * Thread-safe.
  */
 public final class AtLimit {
 
@@ -31,21 +38,54 @@ public final class AtLimit {
     Limit(String words) {
       this.words = words;
     }
+
+    private String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(AtLimit.class);
   private static final Duration SAID_AGAIN_AFTER = Duration.ofSeconds(10);
 
+  private static final Duration NAMED_FOR = Duration.ofMinutes(1);
+
+  /** To find out who has the most takes a look at all, and a flood asks with each message. */
+  private static final Duration ASKED_AGAIN_AFTER = Duration.ofMillis(100);
+
+  /** At each limit. Clients choose the names, and each is a series of a metric. */
+  static final int MOST_NAMED = 5;
+
   private final class Reached {
     private final Counter counter;
+    private final SequencedMap<String, Named> named = new LinkedHashMap<>();
     private long unsaid;
     private long saidAt = nanoTime.getAsLong() - SAID_AGAIN_AFTER.toNanos();
+    private long askedAt = saidAt;
 
     Reached(Counter counter) {
       this.counter = counter;
     }
   }
 
+  private final class Named {
+    private final Gauge gauge;
+    private volatile long at;
+
+    Named(Limit limit, String who) {
+      this.gauge =
+          Gauge.builder("zonekeeper_held_back", () -> isRecent() ? 1 : 0)
+              .description("1 if this zone or key was held back in the last minute")
+              .tag("limit", limit.word())
+              .tag("who", who)
+              .register(registry);
+    }
+
+    boolean isRecent() {
+      return nanoTime.getAsLong() - at < NAMED_FOR.toNanos();
+    }
+  }
+
+  private final MeterRegistry registry;
   private final LongSupplier nanoTime;
   private final Map<Limit, Reached> limits = new EnumMap<>(Limit.class);
 
@@ -55,14 +95,15 @@ public final class AtLimit {
    * @param nanoTime a clock that never goes back, in nanoseconds, like {@link System#nanoTime}
    */
   AtLimit(MeterRegistry registry, LongSupplier nanoTime) {
+    this.registry = registry;
     this.nanoTime = nanoTime;
     for (Limit limit : Limit.values()) {
       limits.put(
           limit,
           new Reached(
               Counter.builder("zonekeeper_limits_reached")
-                  .description("How often a zone or a key was held back; the log names them")
-                  .tag("limit", limit.name().toLowerCase(Locale.ROOT))
+                  .description("How often a zone or a key was held back")
+                  .tag("limit", limit.word())
                   .register(registry)));
     }
   }
@@ -70,17 +111,45 @@ public final class AtLimit {
   /**
    * Somebody is held back.
    *
-   * @param who such as "zone example.com."; asked only if it is said
+   * @param who such as "zone example.com."; not asked each time
    */
   public synchronized void reached(Limit limit, Supplier<String> who) {
     Reached reached = limits.get(limit);
     reached.counter.increment();
     reached.unsaid++;
     long now = nanoTime.getAsLong();
+    if (now - reached.askedAt < ASKED_AGAIN_AFTER.toNanos()) {
+      return;
+    }
+    reached.askedAt = now;
+    String name = who.get();
+    name(limit, name, now);
     if (now - reached.saidAt >= SAID_AGAIN_AFTER.toNanos()) {
-      LOG.warn("{}: {} ({} since this was said last)", who.get(), limit.words, reached.unsaid);
+      LOG.warn("{}: {} ({} since this was said last)", name, limit.words, reached.unsaid);
       reached.saidAt = now;
       reached.unsaid = 0;
     }
+  }
+
+  private void name(Limit limit, String who, long now) {
+    SequencedMap<String, Named> last = limits.get(limit).named;
+    Named named = last.computeIfAbsent(who, _ -> new Named(limit, who));
+    named.at = now;
+    last.putLast(who, named);
+    if (last.size() > MOST_NAMED) {
+      registry.remove(last.pollFirstEntry().getValue().gauge);
+    }
+  }
+
+  /** Who was held back in the last minute: the last few at each limit. */
+  public synchronized List<HeldBack> heldBack() {
+    List<HeldBack> all = new ArrayList<>();
+    limits.forEach((limit, reached) ->
+        reached.named.forEach((who, named) -> {
+          if (named.isRecent()) {
+            all.add(new HeldBack(who, limit.word(), limit.words));
+          }
+        }));
+    return all;
   }
 }

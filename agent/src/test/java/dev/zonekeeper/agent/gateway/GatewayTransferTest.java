@@ -165,6 +165,28 @@ class GatewayTransferTest {
   }
 
   @Test
+  void whoAsksForTooManyTransfersIsTurnedAwayAndAnotherKeyFindsAPlace() throws Exception {
+    Member leader = scene.leader(patient().withBounds(3, 10));
+    leader.named.does(
+        (message, exchange) -> exchange.answer(answer(message, soa(5), address("a"), soa(5))));
+    leader.commits.hold();
+    for (int id = 1; id <= 3; id++) {
+      scene.tcp(leader).send(signed(query(id, ZONE, Type.AXFR)));
+    }
+    await().until(() -> leader.commits.waiting() == 3);
+    scene.tcp(leader).send(signed(query(4, ZONE, Type.AXFR)));
+    await().until(() -> leader.queued("transfer") == 1);
+
+    byte[] tooMany = scene.tcp(leader).ask(signed(query(5, ZONE, Type.AXFR)));
+    scene.tcp(leader).send(signed(query(6, ZONE, Type.AXFR), OTHER_KEY));
+
+    assertThat(rcode(tooMany)).isEqualTo(Rcode.SERVFAIL);
+    assertThat(leader.heldBack()).containsExactly("transfers: key " + KEY.name());
+    await().until(() -> leader.commits.waiting() == 4);
+    leader.commits.release();
+  }
+
+  @Test
   void whoReadsSlowlyAndHasTheMostTransfersMakesRoomWhenOthersWait() throws Exception {
     Member leader = scene.leader(patient().withBounds(3, 100));
     CountDownLatch oneWaits = new CountDownLatch(1);

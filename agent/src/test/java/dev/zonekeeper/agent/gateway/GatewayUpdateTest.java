@@ -199,6 +199,7 @@ class GatewayUpdateTest {
 
     assertThat(rcode(answer)).isEqualTo(Rcode.REFUSED);
     assertThat(why(answer)).contains("records can only be deleted");
+    assertThat(leader.heldBack()).containsExactly("growth: zone " + ZONE);
     assertThat(rcode(scene.tcp(leader).ask(signed(deletion)))).isEqualTo(Rcode.NOERROR);
   }
 
@@ -269,6 +270,7 @@ class GatewayUpdateTest {
     byte[] answer = client.ask(tooMany);
     assertThat(rcode(answer)).isEqualTo(Rcode.SERVFAIL);
     assertThat(why(answer)).contains("waiting");
+    assertThat(leader.heldBack()).containsExactly("updates: zone " + ZONE);
 
     release.countDown();
     client.receive();

@@ -37,11 +37,11 @@ final class Member implements AutoCloseable {
   private final Map<String, DnsPool> others = new ConcurrentHashMap<>();
   private final List<DnsPool> pools = new ArrayList<>();
   final AtomicBoolean hasJustWoken = new AtomicBoolean();
+  private final GatewayCounters counters = new GatewayCounters(meters);
   private volatile long stride;
   private final AtomicLong ahead = new AtomicLong();
 
   Member(GatewaySettings settings, KeyRing keys) throws IOException {
-    GatewayCounters counters = new GatewayCounters(meters);
     Gateway gateway =
         new Gateway(
             leadership,
@@ -107,6 +107,13 @@ final class Member implements AutoCloseable {
 
   double count(String name, String... tags) {
     return meters.get(name).tags(tags).counter().count();
+  }
+
+  /** At which limit, and who. */
+  List<String> heldBack() {
+    return counters.limits().heldBack().stream()
+        .map(held -> held.limit() + ": " + held.who())
+        .toList();
   }
 
   /** How many messages of a kind wait to be handed to named. */

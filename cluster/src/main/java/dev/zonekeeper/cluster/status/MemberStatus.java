@@ -31,6 +31,7 @@ import java.util.TreeMap;
  *     the last state
  * @param committed on the leader: the last committed serial, by zone
  * @param clusterFile on the leader: how far it is with what the cluster file asks for; else null
+ * @param heldBack whom it has held back at a limit in the last minute
  * @param lagMillis on a follower: how long ago it has last held all that it was asked to hold, 0
  *     when it does now; null when the member says nothing
  */
@@ -59,6 +60,7 @@ public record MemberStatus(
     Map<String, List<String>> lastHeldBy,
     Map<String, Long> committed,
     ClusterFileStatus clusterFile,
+    List<HeldBack> heldBack,
     Long lagMillis) {
   /** The role of the member that takes writes. */
   public static final String LEADER = "leader";
@@ -78,6 +80,7 @@ public record MemberStatus(
     notServed = notServed == null ? Map.of() : new TreeMap<>(notServed);
     lastHeldBy = lastHeldBy == null ? Map.of() : new TreeMap<>(lastHeldBy);
     committed = committed == null ? Map.of() : new TreeMap<>(committed);
+    heldBack = heldBack == null ? List.of() : List.copyOf(heldBack);
   }
 
   /** Of a member at its place in the cluster. */
@@ -98,6 +101,7 @@ public record MemberStatus(
       Map<String, List<String>> lastHeldBy,
       Map<String, Long> committed,
       ClusterFileStatus clusterFile,
+      List<HeldBack> heldBack,
       Long lagMillis) {
     this(
         member.name(),
@@ -121,6 +125,7 @@ public record MemberStatus(
         lastHeldBy,
         committed,
         clusterFile,
+        heldBack,
         lagMillis);
   }
 
@@ -153,6 +158,7 @@ public record MemberStatus(
         Map.of(),
         Map.of(),
         null,
+        List.of(),
         null);
   }
 

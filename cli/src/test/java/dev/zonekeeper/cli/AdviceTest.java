@@ -1,0 +1,122 @@
+package dev.zonekeeper.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.status.MemberStatus;
+import dev.zonekeeper.control.ClusterStatus;
+import dev.zonekeeper.control.Loss;
+import dev.zonekeeper.control.Scaling;
+import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.MemberId;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a command says in the place of doing it is about the very cluster. */
+class AdviceTest {
+  private static final ClusterFile.Member FIRST =
+      member("demo-primary-0", 1, ClusterFile.Kind.PRIMARY);
+  private static final ClusterFile.Member SECOND =
+      member("demo-primary-1", 2, ClusterFile.Kind.PRIMARY);
+  private static final ClusterFile.Member THIRD =
+      member("demo-primary-2", 3, ClusterFile.Kind.PRIMARY);
+  private static final ClusterFile.Member SECONDARY =
+      member("demo-secondary-0", 4, ClusterFile.Kind.SECONDARY);
+  private static final ClusterFile CLUSTER =
+      new ClusterFile("demo", 2, List.of(FIRST, SECOND, THIRD, SECONDARY), List.of(), List.of());
+
+  private static ClusterFile.Member member(String name, int host, ClusterFile.Kind kind) {
+    IntFunction<InetSocketAddress> at = port -> new InetSocketAddress("192.0.2." + host, port);
+    return new ClusterFile.Member(name, kind, at.apply(1), at.apply(2), at.apply(3), List.of());
+  }
+
+  private static MemberStatus having(ClusterFile.Member member, Map<String, Long> serials) {
+    return new MemberStatus(
+        member,
+        member.kind() == ClusterFile.Kind.PRIMARY ? MemberStatus.STANDBY : MemberStatus.SECONDARY,
+        true,
+        OptionalLong.empty(),
+        OptionalLong.empty(),
+        "",
+        "this-disk",
+        1,
+        null,
+        List.of(),
+        2,
+        serials,
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        null,
+        List.of(),
+        0L);
+  }
+
+  private static MemberStatus silent(ClusterFile.Member member) {
+    return MemberStatus.silent(member, OptionalLong.empty(), OptionalLong.empty(), "");
+  }
+
+  private static String lossAtFirst(Set<MemberId> inSync, MemberStatus... members) {
+    Lease lease =
+        new Lease(
+            Optional.empty(),
+            1,
+            1,
+            Instant.EPOCH,
+            Duration.ofSeconds(5),
+            inSync,
+            Set.of(),
+            Optional.empty());
+    return Loss.inWords(
+        new ClusterStatus(CLUSTER, Optional.empty(), Optional.of(lease), List.of(members)),
+        FIRST.name());
+  }
+
+  @Test
+  void a_forced_failover_names_who_has_more_and_who_cannot_tell() {
+    String loss =
+        lossAtFirst(
+            Set.of(new MemberId(SECOND.name(), "this-disk"), new MemberId(THIRD.name(), "another")),
+            having(FIRST, Map.of("behind", 4_294_967_295L, "ahead", 9L, "same", 3L)),
+            silent(SECOND),
+            having(THIRD, Map.of()),
+            having(SECONDARY, Map.of("behind", 2L, "ahead", 8L, "same", 3L, "new", 1L)));
+
+    assertThat(loss.split("; "))
+        .containsExactly(
+            "demo-primary-1 had all that was acknowledged since demo-primary-0 was last in sync, and does not say what that is",
+            "demo-primary-2 had all that was acknowledged since demo-primary-0 was last in sync, and has lost its data",
+            "demo-secondary-0 has behind up to serial 2 (demo-primary-0 has 4294967295), new up to serial 1 (demo-primary-0 has none)");
+  }
+
+  @Test
+  void who_is_in_sync_itself_loses_nothing_with_one_that_is_down() {
+    assertThat(
+            lossAtFirst(
+                Set.of(
+                    new MemberId(FIRST.name(), "this-disk"),
+                    new MemberId(SECOND.name(), "this-disk")),
+                having(FIRST, Map.of("same", 3L)),
+                silent(SECOND)))
+        .isEqualTo("no member is known to have more than demo-primary-0");
+  }
+
+  @Test
+  void on_kubernetes_a_member_comes_and_goes_by_a_number() {
+    assertThat(Scaling.toAdd(CLUSTER, ClusterFile.Kind.SECONDARY))
+        .contains("set secondaries.replicas to 2", "spec.secondary.replicas of Bind9Cluster demo");
+    assertThat(Scaling.toRemove(CLUSTER, THIRD))
+        .contains("set primaries.replicas to 2")
+        .doesNotContain("delete");
+    assertThat(Scaling.toRemove(CLUSTER, FIRST))
+        .contains("takes away demo-primary-2", "kubectl delete pvc data-demo-primary-0");
+    assertThat(Scaling.toRemove(CLUSTER.withMinInSync(3), THIRD)).contains("updates need 3");
+  }
+}
