@@ -57,6 +57,20 @@ final class Updates {
     return signed(update, key);
   }
 
+  /** Makes a record the only one of its name, signed. */
+  static byte[] replace(UpdateKey key, String zone, Record record) {
+    Update update = in(zone);
+    update.delete(record.getName());
+    update.add(record);
+    return signed(update, key);
+  }
+
+  /** Asks for all of a zone, signed. */
+  static byte[] transfer(UpdateKey key, String zone) {
+    return signed(
+        Message.newQuery(Record.newRecord(Names.absolute(zone), Type.AXFR, DClass.IN)), key);
+  }
+
   /** Gives each name so many addresses, signed. */
   static byte[] addMany(UpdateKey key, List<String> names, int addresses) {
     Update update = in(LocalCluster.ZONE);
