@@ -364,6 +364,7 @@ final class Wishes {
     }
     LOG.info("removing {}", names);
     Catalog gone = become(now, now.with(Stage.GONE, names));
+    LOG.info("nobody serves them any more; the catalog forgets them");
     return become(gone, gone.settled(epoch()));
   }
 
@@ -390,6 +391,9 @@ final class Wishes {
           next.add(zone.with(less));
         }
       }
+    }
+    if (!next.isEmpty()) {
+      LOG.info("changing the rights in {} zone(s)", next.size());
     }
     return become(now, now.with(next));
   }
@@ -455,11 +459,13 @@ final class Wishes {
                 .map(zone -> zone.withSerials(serials.get(zone.zone())))
                 .map(zone -> new CatalogZone(zone, Stage.NEW))
                 .toList());
+    LOG.info("named has loaded {} new zone(s); the members get them", names.size());
     commit(now, made);
     serve(made);
     desk.raiseNew();
     Set<Name> notHeld = notHeld(names, file, wished);
     names.removeAll(notHeld);
+    LOG.info("the members hold {} new zone(s); clients get them", names.size());
     become(made, made.without(notHeld).with(Stage.SERVED, names));
     desk.raiseNew(); // another epoch may have begun meanwhile
   }

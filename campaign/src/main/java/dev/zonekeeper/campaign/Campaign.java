@@ -55,7 +55,11 @@ public final class Campaign {
     Thread counts = Thread.ofVirtual().start(this::tell);
     try {
       Thread.sleep(QUIET_BEFORE);
-      scheduler.run(System.nanoTime() + settings.duration().toNanos());
+      if (settings.replay().isPresent()) {
+        scheduler.replay(settings.replay().get());
+      } else {
+        scheduler.run(System.nanoTime() + settings.duration().toNanos());
+      }
       Thread.sleep(QUIET_AFTER);
     } finally {
       counts.interrupt();
@@ -72,12 +76,12 @@ public final class Campaign {
     return new Report(
         subject.inWords(),
         settings.duration(),
-        settings.seed(),
+        scheduler.timeline(),
         begun,
         originNanos,
         endNanos,
         scheduler.done(),
-        clients.zonesChanged(),
+        clients.changes(),
         history.writes(),
         history.reads(),
         history.registers().size(),

@@ -4,6 +4,7 @@ import dev.zonekeeper.campaign.CampaignSettings;
 import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.fault.FaultKind.Place;
 import dev.zonekeeper.campaign.fault.Subject;
+import dev.zonekeeper.campaign.fault.Timeline;
 import dev.zonekeeper.campaign.subject.Namespaces;
 import dev.zonekeeper.campaign.subject.PlainBindSubject;
 import dev.zonekeeper.campaign.subject.ZonekeeperSubject;
@@ -59,6 +60,12 @@ final class CampaignCommand implements Callable<Integer> {
   private Long seed;
 
   @Option(
+      names = "--replay",
+      paramLabel = "FILE",
+      description = "Do what the timeline.txt of a report says, in the place of drawing faults.")
+  private Path replay;
+
+  @Option(
       names = "--report",
       paramLabel = "DIR",
       description = "A folder for the report and the members' logs; may not exist.")
@@ -101,15 +108,13 @@ final class CampaignCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, OperationFailed {
-    Duration time = duration();
-    List<FaultKind> kinds = kinds();
+    CampaignSettings settings = settings();
+    List<FaultKind> kinds = settings.kinds();
     check();
-    long drawn = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     try {
       if (!inNamespaces && wantsNamespaces(kinds)) {
-        return Namespaces.run(again(drawn));
+        return Namespaces.run(again(settings.seed()));
       }
-      CampaignSettings settings = new CampaignSettings(time, drawn, kinds);
       return new CampaignRun(
               terminal,
               settings,
@@ -120,6 +125,27 @@ final class CampaignCommand implements Callable<Integer> {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw OperationFailed.notDone("interrupted");
+    }
+  }
+
+  private CampaignSettings settings() throws OperationFailed {
+    if (replay == null) {
+      long drawn = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
+      return new CampaignSettings(duration(), drawn, kinds(), Optional.empty());
+    }
+    try {
+      Timeline timeline = Timeline.parse(Files.readString(replay));
+      return new CampaignSettings(
+          timeline.duration(),
+          seed == null ? timeline.seed() : seed,
+          kinds().stream().filter(timeline.kinds()::contains).toList(),
+          Optional.of(timeline));
+    } catch (IOException | IllegalArgumentException wrong) {
+      throw OperationFailed.refused(
+          "--replay: %s is no time line of a campaign: %s"
+              .formatted(
+                  replay, wrong instanceof IOException ? "it cannot be read" : wrong.getMessage()),
+          wrong);
     }
   }
 
@@ -141,7 +167,7 @@ final class CampaignCommand implements Callable<Integer> {
       throw OperationFailed.refused(
           "--only: %s needs namespaces, and %s".formatted(inVain.getFirst().word(), lacking.get()));
     }
-    terminal.say("Without faults of the network and full disks: " + lacking.get());
+    terminal.say("Without faults of the network, full disks and clocks: " + lacking.get());
     return false;
   }
 
@@ -153,13 +179,16 @@ final class CampaignCommand implements Callable<Integer> {
   private List<String> again(long drawn) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("--enable-native-access=ALL-UNNAMED"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     command.addAll(List.of("campaign", "--in-namespaces", "--duration", duration));
     command.addAll(List.of("--seed", "" + drawn, "--base-port", "" + firstPort()));
     if (report != null) {
       command.addAll(List.of("--report", report.toAbsolutePath().toString()));
+    }
+    if (replay != null) {
+      command.addAll(List.of("--replay", replay.toAbsolutePath().toString()));
     }
     if (beside != null) {
       command.addAll(List.of("--beside", beside.toAbsolutePath().toString()));

@@ -4,12 +4,14 @@ import dev.zonekeeper.campaign.CampaignSettings;
 import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.load.Branch;
 import dev.zonekeeper.campaign.pods.KubernetesSubject;
+import dev.zonekeeper.campaign.pods.Platform;
 import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.Zones;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.RemoteCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +64,19 @@ final class OnKubernetes {
       description = "A key that may write there, and transfer the zones; repeat.")
   private List<Path> keyFiles = List.of();
 
+  @Option(
+      names = "--chart",
+      paramLabel = "CHART",
+      description =
+          "That the cluster was installed from: for upgrades, rollbacks, quotas and the like, by helm and kubectl.")
+  private String chart;
+
+  @Option(
+      names = "--machines",
+      paramLabel = "PROGRAM",
+      description = "Yours, which stops and starts nodes and the API server: docs/campaign.md.")
+  private Path machines;
+
   @Option(names = "--yes", description = "Needed: it does harm to a cluster that others may use.")
   private boolean yes;
 
@@ -73,6 +88,9 @@ final class OnKubernetes {
    */
   KubernetesSubject subject(CampaignSettings settings, Path logs)
       throws IOException, OperationFailed, InterruptedException {
+    if (machines != null && !Files.isExecutable(machines)) {
+      throw OperationFailed.refused("--machines: there is no executable " + machines);
+    }
     List<Name> names = new ArrayList<>();
     for (String zone : zones) {
       names.add(Zones.name(zone));
@@ -89,8 +107,14 @@ final class OnKubernetes {
             Optional.ofNullable(name));
     try {
       checkZones(cluster, names);
-      checkMeant(cluster, settings, branches);
-      return KubernetesSubject.of(cluster, branches, keys, logs);
+      Platform platform =
+          new Platform(
+              Optional.ofNullable(context),
+              cluster.namespace(),
+              Optional.ofNullable(chart),
+              Optional.ofNullable(machines).map(Path::toAbsolutePath));
+      checkMeant(cluster, platform, settings, branches);
+      return KubernetesSubject.of(cluster, platform, branches, keys, logs);
     } catch (IOException | OperationFailed | InterruptedException | RuntimeException e) {
       cluster.close();
       throw e;
@@ -115,7 +139,8 @@ final class OnKubernetes {
     }
   }
 
-  private void checkMeant(RemoteCluster cluster, CampaignSettings settings, List<Branch> branches)
+  private void checkMeant(
+      RemoteCluster cluster, Platform platform, CampaignSettings settings, List<Branch> branches)
       throws OperationFailed {
     if (yes) {
       return;
@@ -126,7 +151,10 @@ final class OnKubernetes {
             .formatted(
                 cluster.inWords(),
                 settings.duration().toSeconds(),
-                settings.kinds().stream().map(FaultKind::word).collect(Collectors.joining(", ")),
+                settings.kinds().stream()
+                    .filter(platform::isFor)
+                    .map(FaultKind::word)
+                    .collect(Collectors.joining(", ")),
                 branches.stream()
                     .map(branch -> branch.top().toString(true))
                     .collect(Collectors.joining(", "))));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 final class KubernetesCampaignTest {
   private static final Pattern LAST_LINE =
-      Pattern.compile("anomalies: (\\d+), acknowledged: (\\d+), faults: (\\d+)");
+      Pattern.compile("anomalies: (\\d+), acknowledged: (\\d+), faults: (\\d+), changes: 0");
   private static final Duration ENOUGH = Duration.ofMinutes(8);
 
   @RegisterExtension static final KubernetesExtension EXTENSION = new KubernetesExtension();

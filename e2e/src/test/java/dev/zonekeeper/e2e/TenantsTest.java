@@ -8,20 +8,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.TXTRecord;
 
 /** One client takes too much, or has a broken key, and the others go on. */
 final class TenantsTest {
   private static final List<String> ZONES =
       IntStream.range(0, 30).mapToObj(i -> "z" + i + ".example").toList();
   private static final int LARGE = 60_000;
+  private static final int AT_ONCE = 3;
 
   @RegisterExtension
   static final ClusterExtension EXTENSION =
@@ -31,8 +37,13 @@ final class TenantsTest {
                   ZONES.stream().map(zone -> "--zone=" + zone))
               .toArray(String[]::new));
 
-  private final LocalCluster cluster = EXTENSION.cluster();
-  private final Random random = new Random(1);
+  private final AtomicInteger texts = new AtomicInteger();
+  private LocalCluster cluster;
+
+  @BeforeEach
+  void a_cluster_that_is_whole() {
+    cluster = EXTENSION.cluster();
+  }
 
   /**
    * All of these changes together are more than an agent's heap, and those of each zone are few.
@@ -42,9 +53,8 @@ final class TenantsTest {
     ClusterStatus before = cluster.status();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
 
-    for (int round = 0; round < 30; round++) {
-      ZONES.forEach(zone -> putLarge(before, key, "large", zone));
-    }
+    atOnce(
+        ZONES, zone -> IntStream.range(0, 30).forEach(_ -> putLarge(before, key, "large", zone)));
 
     assertThat(cluster.awaitWhole().members())
         .extracting(ClusterStatus.Member::agentPid)
@@ -57,9 +67,10 @@ final class TenantsTest {
     ClusterStatus.Member leader = status.member(status.leader());
     UpdateKey modest = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey greedy = UpdateKey.read(newKey("greedy", "--transfer"));
-    for (int i = 0; i < 100; i++) { // more than the kernel holds for a connection
-      putLarge(status, modest, "large-" + i, ZONES.getFirst());
-    }
+    // More than the kernel holds for a connection.
+    atOnce(
+        IntStream.range(0, 100).boxed().toList(),
+        i -> putLarge(status, modest, "large-" + i, ZONES.getFirst()));
     List<Wire.Tcp> unread = new ArrayList<>();
     try {
       for (int i = 0; i < 400; i++) {
@@ -96,15 +107,26 @@ final class TenantsTest {
         .contains("key missing. is left out", "key garbled. is left out");
   }
 
+  private static <T> void atOnce(List<T> all, Consumer<T> action) {
+    all.stream()
+        .gather(
+            Gatherers.mapConcurrent(
+                AT_ONCE,
+                one -> {
+                  action.accept(one);
+                  return one;
+                }))
+        .forEach(_ -> {});
+  }
+
   private Path newKey(String... arguments) {
     return Path.of(cluster.zonekeeper("key add", arguments).expect(0).out().strip());
   }
 
   private void putLarge(ClusterStatus status, UpdateKey key, String label, String zone) {
-    byte[] data = new byte[LARGE];
-    random.nextBytes(data);
-    Record record =
-        Record.newRecord(Names.absolute(label + "." + zone), 65_280, DClass.IN, 60, data);
+    List<String> text =
+        Collections.nCopies(LARGE / 250, "%0250d".formatted(texts.incrementAndGet()));
+    Record record = new TXTRecord(Names.absolute(label + "." + zone), DClass.IN, 60, text);
     assertThat(
             Updates.sendOverTcp(
                 status.member(status.leader()).dnsAddress(), Updates.replace(key, zone, record)))

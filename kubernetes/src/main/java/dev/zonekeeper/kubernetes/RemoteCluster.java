@@ -107,6 +107,11 @@ public final class RemoteCluster implements Closeable {
     return name;
   }
 
+  /** Where its objects are. */
+  public String namespace() {
+    return namespace;
+  }
+
   /** Where it is, for people: the namespace, the API server and the context that it is of. */
   public String inWords() {
     return "cluster %s in namespace %s of %s%s"
@@ -195,6 +200,8 @@ public final class RemoteCluster implements Closeable {
     return status != null
         && set.getMetadata().getGeneration().equals(status.getObservedGeneration())
         && Objects.equals(status.getCurrentRevision(), status.getUpdateRevision())
+        && Objects.requireNonNullElse(status.getReplicas(), 0) == replicas
+        && Objects.requireNonNullElse(status.getUpdatedReplicas(), 0) == replicas
         && Objects.requireNonNullElse(status.getReadyReplicas(), 0) == replicas;
   }
 

@@ -42,11 +42,27 @@ public enum FaultKind {
   /** No fault: an operator takes a client's key out of the cluster file, and puts it in again. */
   DROP_KEY("drop-key", Needs.PROCESSES, 500, 5000),
   /** No fault: an operator takes the next step towards another key of the members. */
-  CLUSTER_KEY("cluster-key", Needs.PROCESSES, 1500, 4000),
+  CLUSTER_KEY("cluster-key", Needs.AGENTS, 1500, 4000),
   /** No fault: an operator asks for a key or a zone that cannot be. */
   REFUSED_CHANGE("refused-change", Needs.PROCESSES, 0, 200),
-  /** KILL to both processes of the leader while a zone is being made or removed. */
+  /** KILL to both processes of the leader at a step of making or removing a zone or a key. */
   KILL_IN_CHANGE("kill-in-change", Needs.PROCESSES, 0, 3000),
+  /** The same to the old or the new leader at a step of a handover. */
+  KILL_IN_HANDOVER("kill-in-handover", Needs.PROCESSES, 0, 3000),
+  /** The same to the leader as it takes a member out or in. */
+  KILL_IN_MEMBERS("kill-in-members", Needs.PROCESSES, 0, 3000),
+  /** No fault: a fourth primary is added, and removed a while later. */
+  ADD_MEMBER("add-member", Needs.PROCESSES, 0, 8000),
+  /** No fault: a member is removed, and an empty one of its name and address is added. */
+  REPLACE_MEMBER("replace-member", Needs.PROCESSES, 0, 3000),
+  /** No fault: the same, but the new one has another name. */
+  RENAME_MEMBER("rename-member", Needs.PROCESSES, 0, 3000),
+  /** The seeds of the zones are damaged, and a zone is asked for whose seed is. */
+  DAMAGE_SEEDS("damage-seeds", Needs.PROCESSES, 500, 4000),
+  /** A client asks for more transfers than it may have, and reads none. */
+  UNREAD_TRANSFERS("unread-transfers", Needs.AGENTS, 1000, 5000),
+  /** A member's time of day jumps forward or back, and is right again a while later. */
+  CLOCK_JUMP("clock-jump", Needs.NETWORK, 2000, 8000),
   /** Not one more byte can be written to a member's disk, for a while. */
   FULL_DISK("full-disk", Needs.NETWORK, 500, 5000),
   /** A member is cut off from everybody, clients too. */
@@ -79,7 +95,39 @@ public enum FaultKind {
   /** A pod is evicted, if its disruption budget lets it. */
   EVICT_POD("evict-pod", Needs.PODS, 0, 3000),
   /** All primaries, or all secondaries, are restarted, one after the other. */
-  ROLLING_RESTART("rolling-restart", Needs.PODS, 0, 1000);
+  ROLLING_RESTART("rolling-restart", Needs.PODS, 0, 1000),
+  /** An upgrade to other values, and when all pods have them, one to those of before. */
+  UPGRADE("upgrade", Needs.CHART, 1000, 10_000),
+  /** An upgrade to other values, or to wrong ones, which is rolled back before it is done. */
+  ROLLBACK("rollback", Needs.CHART, 2000, 25_000),
+  /** An upgrade to more or fewer members, and back. */
+  SCALE("scale", Needs.CHART, 1000, 10_000),
+  /** The primaries' StatefulSet is scaled past the chart, which an upgrade mends. */
+  SCALE_BY_HAND("scale-by-hand", Needs.CHART, 2000, 12_000),
+  /** An upgrade to one more key and zone, and back. */
+  OTHER_KEYS("other-keys", Needs.CHART, 1000, 6000),
+  /** An upgrade to another service account, and back. */
+  OTHER_ACCOUNT("other-account", Needs.CHART, 1000, 10_000),
+  /**
+   * The service account is deleted and made again, and a pod is deleted; later all are restarted.
+   */
+  REMAKE_ACCOUNT("remake-account", Needs.CHART, 5000, 20_000),
+  /** From volumes to none, and back. */
+  OTHER_STORAGE("other-storage", Needs.CHART, 1000, 5000),
+  /** A pod is deleted while a quota allows no new one. */
+  QUOTA("quota", Needs.CHART, 5000, 15_000),
+  /** A pod is deleted while the namespace's limits allow no such one. */
+  LIMITS("limits", Needs.CHART, 5000, 15_000),
+  /** A policy lets a pod reach nobody. */
+  NETWORK_POLICY("network-policy", Needs.CHART, 2000, 10_000),
+  /** A node takes no pods, and those of the cluster are evicted from it. */
+  DRAIN_NODE("drain-node", Needs.MACHINES, 5000, 15_000),
+  /** All on a node stands still. */
+  FREEZE_NODE("freeze-node", Needs.MACHINES, 2000, 30_000),
+  /** A node is shut down and deleted; it comes back a while later. */
+  DELETE_NODE("delete-node", Needs.MACHINES, 2000, 60_000),
+  /** The API server is away while the leader's agent dies. */
+  NO_API_SERVER("no-api-server", Needs.MACHINES, 6000, 20_000);
 
   /** What a campaign may be about. */
   public enum Place {
@@ -101,7 +149,11 @@ public enum FaultKind {
     /** Namespaces for the network and for file systems: root. */
     NETWORK,
     /** Members that are pods of Kubernetes. */
-    PODS
+    PODS,
+    /** Pods of a release of Helm, and its chart. */
+    CHART,
+    /** Pods, and a way to the machines that Kubernetes runs on. */
+    MACHINES
   }
 
   private final String word;
@@ -131,9 +183,24 @@ public enum FaultKind {
     return mostHold;
   }
 
+  /** Whether it wants whole servers, and no other fault at the same time. */
+  public boolean isAlone() {
+    return this == OTHER_STORAGE;
+  }
+
   /** Whether it takes namespaces, which only root can make. */
   public boolean needsNamespaces() {
     return needs == Needs.NETWORK;
+  }
+
+  /** Whether, on Kubernetes, it takes the chart. */
+  public boolean needsChart() {
+    return needs == Needs.CHART || this == CLUSTER_KEY;
+  }
+
+  /** Whether it takes a way to the machines that Kubernetes runs on. */
+  public boolean needsMachines() {
+    return needs == Needs.MACHINES;
   }
 
   /** Whether it can be done there, with all rights. */
@@ -142,7 +209,7 @@ public enum FaultKind {
       case NOTHING -> true;
       case AGENTS -> place != Place.PLAIN_BIND;
       case PROCESSES, NETWORK -> place == Place.LOCAL;
-      case PODS -> place == Place.KUBERNETES;
+      case PODS, CHART, MACHINES -> place == Place.KUBERNETES;
     };
   }
 

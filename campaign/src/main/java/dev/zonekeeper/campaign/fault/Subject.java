@@ -2,8 +2,10 @@ package dev.zonekeeper.campaign.fault;
 
 import dev.zonekeeper.campaign.load.Clients;
 import dev.zonekeeper.campaign.load.Server;
+import dev.zonekeeper.campaign.load.UnreadTransfers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +24,14 @@ public interface Subject extends Clients.Doors, AutoCloseable {
    */
   Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException;
+
+  /** The one fault that clients do, and so is the same everywhere. */
+  default Optional<Injection> leaveTransfersUnread(RandomGenerator random) throws IOException {
+    List<Server> servers = forUpdates();
+    Server server = servers.get(random.nextInt(servers.size()));
+    return UnreadTransfers.at(server, branches().getFirst().zone(), keys().getFirst())
+        .map(unread -> new Injection("at " + server.name(), unread::close));
+  }
 
   /** Starts whatever is down. */
   void repair() throws IOException, InterruptedException;

@@ -40,6 +40,11 @@ abstract class Client implements Runnable {
     }
   }
 
+  /** How often it has had the cluster changed; asked when it has ended. */
+  int changes() {
+    return 0;
+  }
+
   /** It begins nothing more. */
   final void end() {
     isEnding = true;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import org.xbill.DNS.Name;
 
 /** All clients of a campaign. They begin when made. */
 public final class Clients {
@@ -19,7 +20,6 @@ public final class Clients {
   private static final Duration READ_PATIENCE = Duration.ofSeconds(1);
 
   private final List<Client> clients = new ArrayList<>();
-  private final Optional<PassingZone> passing;
   private final List<Thread> threads = new ArrayList<>();
 
   /** What clients may use of the system. */
@@ -39,8 +39,8 @@ public final class Clients {
     /** Servers whose answers may be behind. */
     List<Server> forPastReads();
 
-    /** Who makes and removes zones, where that can be tried. */
-    default Optional<ZoneDesk> zoneDesk() {
+    /** Who makes and removes zones and keys, where that can be tried. */
+    default Optional<Desk> desk() {
       return Optional.empty();
     }
   }
@@ -81,11 +81,15 @@ public final class Clients {
       }
     }
     UpdateClient owner = new UpdateClient(doors.keys().getFirst(), Wire.TCP, WRITE_PATIENCE);
-    passing =
-        doors
-            .zoneDesk()
-            .map(desk -> new PassingZone(desk, owner, servers, history, random(seeds.nextLong())));
-    passing.ifPresent(clients::add);
+    doors
+        .desk()
+        .ifPresent(desk -> {
+          Name zone = doors.branches().getLast().zone();
+          clients.add(new PassingZone(desk, owner, servers, history, random(seeds.nextLong())));
+          clients.add(
+              new PassingKey(
+                  desk, zone, WRITE_PATIENCE, servers, history, random(seeds.nextLong())));
+        });
     doors.branches().stream()
         .filter(Branch::isWhole)
         .findFirst()
@@ -98,9 +102,9 @@ public final class Clients {
     return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
   }
 
-  /** How often a zone was made or removed. */
-  public int zonesChanged() {
-    return passing.map(PassingZone::changes).orElse(0);
+  /** How often a zone or a key was made or removed, when they have ended. */
+  public int changes() {
+    return clients.stream().mapToInt(Client::changes).sum();
   }
 
   /** Ends them; returns when each has ended its last operation. */

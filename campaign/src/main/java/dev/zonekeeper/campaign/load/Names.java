@@ -45,6 +45,15 @@ final class Names {
     }
   }
 
+  /** A name of labels that are known to fit. */
+  static Name below(String labels, Name top) {
+    try {
+      return Name.fromString(labels, top);
+    } catch (TextParseException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   /** Any of those in use. */
   synchronized Register any(RandomGenerator random) {
     Slot slot = slots[random.nextInt(slots.length)];
@@ -72,12 +81,7 @@ final class Names {
 
   private void renew(Slot slot) {
     Branch branch = branches.get(made % branches.size());
-    try {
-      slot.register =
-          new Register(branch.zone(), Name.fromString(prefix + "-" + made, branch.top()));
-    } catch (TextParseException e) {
-      throw new IllegalStateException(e);
-    }
+    slot.register = new Register(branch.zone(), below(prefix + "-" + made, branch.top()));
     made++;
     slot.uses = 0;
     slot.unknown = 0;

@@ -4,32 +4,45 @@ import dev.zonekeeper.campaign.history.Action;
 import dev.zonekeeper.campaign.history.Change;
 import dev.zonekeeper.campaign.history.History;
 import dev.zonekeeper.campaign.history.Outcome;
+import dev.zonekeeper.campaign.history.Prerequisite;
 import dev.zonekeeper.campaign.history.Register;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.TextParseException;
 
 /**
  * A client with a zone that comes and goes: it has it made, writes to it at once, has it removed,
- * and made again under the same name. To remove the zone is to clear all its names: none may come
- * back with the next one.
+ * and made again under the same name with other content. To make the zone is to write what it
+ * begins with, and to remove it is to clear all its names. Each update has a prerequisite, and so
+ * tells for sure what the name held.
  */
 final class PassingZone extends Client {
-  private static final int MOST_WRITES = 60;
+  private static final int MOST_WRITES = 40;
   private static final int MOST_PAUSE_MILLIS = 60;
 
-  private final ZoneDesk desk;
+  /** So many zones, one after the other, have the same few names. */
+  private static final int ZONES_ALIKE = 3;
+
+  private static final int NAMES = 12;
+
+  private final Desk desk;
   private final UpdateClient client;
   private final Supplier<List<Server>> servers;
-  private final AtomicInteger changes = new AtomicInteger();
-  private int made;
+
+  /** What may be in the zone, as far as this client knows. */
+  private final Map<Register, String> content = new HashMap<>();
+
+  private int zones;
+  private int values;
+  private int changes;
 
   PassingZone(
-      ZoneDesk desk,
+      Desk desk,
       UpdateClient client,
       Supplier<List<Server>> servers,
       History history,
@@ -40,58 +53,83 @@ final class PassingZone extends Client {
     this.servers = servers;
   }
 
-  /** How often the zone was made or removed until now. */
+  @Override
   int changes() {
-    return changes.get();
+    return changes;
   }
 
   @Override
   void act() throws InterruptedException {
-    boolean isThere = desk.add();
-    changes.addAndGet(isThere ? 1 : 0);
-    List<Register> written = isThere ? write() : List.of();
-    if (!isEnding()) { // else the last one stays, to be looked at
-      remove(written);
+    List<Register> names = names();
+    if (add(names)) {
+      for (int left = 1 + random().nextInt(MOST_WRITES); left > 0 && !isEnding(); left--) {
+        write(any(names));
+        pause();
+      }
     }
+    remove();
   }
 
-  private List<Register> write() throws InterruptedException {
-    List<Register> written = new ArrayList<>();
-    int writes = 1 + random().nextInt(MOST_WRITES);
-    for (int i = 0; i < writes && !isEnding(); i++) {
-      Register register = next();
-      written.add(register);
-      Action.Write write = always(new Change.Add(value(made)));
-      Server server = any(servers.get());
-      long start = System.nanoTime();
-      UpdateClient.Result result = client.send(server, register, write);
-      note(register, server.name(), start, write, result.outcome(), result.detail());
-      pause();
-    }
-    return written;
+  private List<Register> names() {
+    int round = zones++ / ZONES_ALIKE;
+    return IntStream.range(0, NAMES)
+        .mapToObj(
+            i -> new Register(desk.zone(), Names.below("p-%d-%d".formatted(round, i), desk.zone())))
+        .toList();
   }
 
-  private Register next() {
-    try {
-      return new Register(desk.zone(), Name.fromString("p-" + made++, desk.zone()));
-    } catch (TextParseException e) {
-      throw new IllegalStateException(e);
+  private boolean add(List<Register> names) throws InterruptedException {
+    Map<Name, String> texts = new HashMap<>();
+    for (Register register : names) {
+      if (random().nextBoolean()) {
+        content.put(register, value(values++));
+        texts.put(register.name(), content.get(register));
+      }
     }
-  }
-
-  private void remove(List<Register> written) throws InterruptedException {
     long start = System.nanoTime();
-    boolean isGone = desk.remove();
-    changes.addAndGet(isGone ? 1 : 0);
-    Outcome outcome = isGone ? Outcome.ACKNOWLEDGED : Outcome.UNKNOWN;
-    for (Register register : written) {
-      note(
-          register,
-          "the cluster",
-          start,
-          always(new Change.Clear()),
-          outcome,
-          "the zone was removed");
+    boolean isThere = desk.addZone(texts);
+    content.forEach(
+        (register, value) -> byCommand(register, start, new Change.Add(value), isThere));
+    changes += isThere ? 1 : 0;
+    return isThere;
+  }
+
+  private void write(Register register) {
+    String before = content.get(register);
+    String value = value(values++);
+    Action.Write write =
+        new Action.Write(
+            before == null ? new Prerequisite.Absent() : new Prerequisite.Exactly(Set.of(before)),
+            new Change.Replace(value));
+    Server server = any(servers.get());
+    long start = System.nanoTime();
+    UpdateClient.Result result = client.send(server, register, write);
+    note(register, server.name(), start, write, result.outcome(), result.detail());
+    if (result.outcome() == Outcome.ACKNOWLEDGED || result.outcome() == Outcome.UNKNOWN) {
+      content.put(register, value);
     }
+  }
+
+  /** Until it is known to be gone; but the last one stays, to be looked at. */
+  private void remove() throws InterruptedException {
+    long start = System.nanoTime();
+    for (; !isEnding(); pause()) {
+      if (desk.removeZone()) {
+        content.keySet().forEach(register -> byCommand(register, start, new Change.Clear(), true));
+        content.clear();
+        changes++;
+        return;
+      }
+    }
+  }
+
+  private void byCommand(Register register, long start, Change change, boolean isDone) {
+    note(
+        register,
+        "the cluster",
+        start,
+        always(change),
+        isDone ? Outcome.ACKNOWLEDGED : Outcome.UNKNOWN,
+        "with its zone");
   }
 }

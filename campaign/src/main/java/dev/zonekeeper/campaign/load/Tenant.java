@@ -4,59 +4,30 @@ import dev.zonekeeper.campaign.history.Action;
 import dev.zonekeeper.campaign.history.Change;
 import dev.zonekeeper.campaign.history.History;
 import dev.zonekeeper.campaign.history.Register;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
-import org.xbill.DNS.TextParseException;
-import org.xbill.DNS.Type;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Update;
 
 /**
- * A client whose updates are legal and odd: names and records of every kind, many or long ones, and
- * the same bytes once more. Each update has one text, too, which tells whether it was done.
+ * A client whose updates are legal and odd: names and records of every kind, in every spelling, and
+ * the same bytes once more. All records of a name together are its one value, so the judge sees
+ * whether each came to every member as it was sent.
  */
 final class Tenant extends Client {
   private static final int MOST_PAUSE_MILLIS = 250;
   private static final int AGAIN_PERCENT = 30;
-  private static final int CLEAR_PERCENT = 40;
+  private static final int CLEAR_PERCENT = 60;
+  private static final int HUGE_PERCENT = 2;
 
-  /** Types with their records, some in a spelling of which there are others. */
-  static final List<String> ODD =
-      List.of(
-          "CAA 0 issue \";\"",
-          "CAA 128 tbs \"Unknown\"",
-          "LOC 52 22 23.000 N 4 53 32.000 E -2.00m 0.00m 10000m 10m",
-          "GPOS -32.6882 116.8652 10.0",
-          "NAPTR 100 50 \"s\" \"z3950+I2L+I2C\" \"\" _z3950._tcp.example.",
-          "URI 10 1 \"ftp://ftp1.example.com/public\"",
-          "HTTPS 1 . alpn=h2,h3 ipv4hint=192.0.2.1",
-          "SVCB 0 Other.EXAMPLE.",
-          "SRV 0 0 0 .",
-          "MX 0 .",
-          "PTR \\000\\255\\..example.",
-          "SSHFP 1 1 dd465c09cfa51fb45020cc83316fff21b9ec74ac",
-          "TLSA 3 1 1 0d6fce3320315023ff499a3f3de1362c88f8380311ac8c036890dab13243ab87",
-          "AFSDB 1 afsdb.EXAMPLE.",
-          "RP a\\.b.example. .",
-          "HINFO \"\" \"\"",
-          "TYPE65280 \\# 0",
-          "TYPE65281 \\# 4 DEADBEEF",
-          "TYPE65282 \\# 2000 " + "5A".repeat(2000),
-          "A 192.0.2.1");
-
-  static final List<String> LABELS =
-      List.of(
-          "t%d",
-          "T%dUpper",
-          "*.t%d",
-          "_t%d._tcp",
-          "t%d\\.dot",
-          "t%d\\000\\255",
-          "t%d-" + "l".repeat(50) + "." + "m".repeat(63) + "." + "n".repeat(63));
+  /** Of huge names one in so many stays: members' disks are small. */
+  private static final int HUGE_STAYS = 20;
 
   private static final List<Long> TTLS = List.of(0L, 1L, 300L, (long) Integer.MAX_VALUE);
 
@@ -84,47 +55,55 @@ final class Tenant extends Client {
 
   @Override
   void act() {
-    try {
-      write();
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
+    Register register =
+        new Register(
+            zone, Names.below(any(OddRecords.LABELS).formatted(made++), OddRecords.top(zone)));
+    boolean isHuge = random().nextInt(100) < HUGE_PERCENT;
+    String text = any(isHuge ? OddRecords.HUGE : OddRecords.SMALL);
+    if (OddRecords.areIgnored(register.name(), text)) {
+      return;
+    }
+    List<Record> records = OddRecords.of(register.name(), any(TTLS), text);
+    Action.Write add = always(new Change.Add(OddRecords.value(records)));
+    UpdateClient.Signed adding =
+        spelled(update ->
+            records.forEach(record -> update.add(record.withName(anyCase(record.getName())))));
+    send(register, add, adding);
+    if (isHuge ? random().nextInt(HUGE_STAYS) > 0 : random().nextInt(100) < CLEAR_PERCENT) {
+      send(register, always(new Change.Clear()), spelled(update -> delete(update, records)));
+    }
+    if (!isHuge && random().nextInt(100) < AGAIN_PERCENT) {
+      send(register, add, adding);
     }
   }
 
-  private void write() throws IOException {
-    Register register = next();
-    Action.Write add = always(new Change.Add(value(made)));
-    UpdateClient.Signed update = client.signed(register, add, company(register.name()));
-    send(register, add, update);
-    if (random().nextInt(100) < CLEAR_PERCENT) {
-      Action.Write clear = always(new Change.Clear());
-      send(register, clear, client.signed(register, clear, List.of()));
-    }
-    if (random().nextInt(100) < AGAIN_PERCENT) {
-      send(register, add, update);
+  /** In one of the three ways of RFC 2136 section 2.5. */
+  private void delete(Update update, List<Record> records) {
+    Name name = anyCase(records.getFirst().getName());
+    switch (random().nextInt(3)) {
+      case 0 -> update.delete(name);
+      case 1 ->
+          records.stream()
+              .map(Record::getType)
+              .distinct()
+              .forEach(type -> update.delete(name, type));
+      default -> records.forEach(record -> update.delete(record.withName(name)));
     }
   }
 
-  private Register next() throws TextParseException {
-    String label = any(LABELS).formatted(made++);
-    return new Register(zone, Name.fromString(label, zone));
-  }
-
-  private List<Record> company(Name name) throws IOException {
-    List<Record> records = new ArrayList<>();
-    long ttl = any(TTLS);
-    records.add(record(name, ttl, any(ODD)));
-    int addresses = random().nextInt(50) == 0 ? 90 : 0;
-    for (int i = 0; i < addresses; i++) {
-      records.add(Record.fromString(name, Type.AAAA, DClass.IN, ttl, "2001:db8::" + i, zone));
+  private UpdateClient.Signed spelled(Consumer<Update> content) {
+    Update update = new Update(anyCase(zone));
+    content.accept(update);
+    if (random().nextBoolean()) {
+      update.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
     }
-    return records;
+    return client.signed(update, random().nextBoolean());
   }
 
-  /** The record of a type and what it holds. */
-  static Record record(Name name, long ttl, String typeAndData) throws IOException {
-    String[] parts = typeAndData.split(" ", 2);
-    return Record.fromString(name, Type.value(parts[0]), DClass.IN, ttl, parts[1], Name.root);
+  private Name anyCase(Name name) {
+    return random().nextBoolean()
+        ? name
+        : Name.fromConstantString(name.toString().toUpperCase(Locale.ROOT));
   }
 
   private void send(Register register, Action.Write write, UpdateClient.Signed update) {

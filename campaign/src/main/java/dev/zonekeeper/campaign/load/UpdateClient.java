@@ -7,10 +7,11 @@ import dev.zonekeeper.campaign.history.Prerequisite;
 import dev.zonekeeper.campaign.history.Register;
 import dev.zonekeeper.campaign.load.Wire.NotTakenException;
 import dev.zonekeeper.dns.TsigKey;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.xbill.DNS.DClass;
@@ -18,7 +19,9 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
+import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
@@ -32,6 +35,12 @@ import org.xbill.DNS.Update;
 record UpdateClient(TsigKey key, Wire wire, Duration patience) {
   private static final long TTL = 60;
 
+  /** Octets that leave room for a signature. */
+  private static final int MOST_UNSIGNED = 65_000;
+
+  /** Where the header has it (RFC 1035 section 4.1.1). */
+  private static final int ADDITIONAL_COUNT = 10;
+
   /**
    * What came of it.
    *
@@ -39,27 +48,42 @@ record UpdateClient(TsigKey key, Wire wire, Duration patience) {
    */
   record Result(Outcome outcome, String detail) {}
 
-  /** An update as it is, and as it goes over the wire. */
+  /** An update as it goes over the wire, and its signature. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Signed(Update update, byte[] bytes) {}
+  record Signed(byte[] bytes, TSIGRecord signature) {}
 
   Result send(Server server, Register register, Action.Write write) {
-    return send(server, signed(register, write, List.of()));
+    Update update = new Update(register.zone());
+    demand(update, register.name(), write.prerequisite());
+    change(update, register.name(), write.change());
+    return send(server, signed(update, true));
   }
 
   /**
-   * Makes an update.
+   * Signs an update (RFC 8945 section 4.3).
    *
-   * @param more records that it adds, too
+   * @param compressed whether names are (RFC 1035 section 4.1.4); else only if it fits no other way
    */
-  Signed signed(Register register, Action.Write write, List<Record> more) {
-    Update update = new Update(register.zone());
+  Signed signed(Update update, boolean compressed) {
     update.getHeader().setID(ThreadLocalRandom.current().nextInt(0x10000));
-    demand(update, register.name(), write.prerequisite());
-    change(update, register.name(), write.change());
-    more.forEach(update::add);
-    key.tsig().apply(update, null);
-    return new Signed(update, update.toWire(0xffff));
+    byte[] full = compressed ? update.toWire() : spelledOut(update);
+    byte[] bytes = full.length > MOST_UNSIGNED ? update.toWire() : full;
+    TSIGRecord signature = key.tsig().generate(update, bytes, Rcode.NOERROR, null);
+    byte[] last = signature.toWire(Section.ADDITIONAL);
+    ByteBuffer signed = ByteBuffer.allocate(bytes.length + last.length).put(bytes).put(last);
+    signed.putShort(ADDITIONAL_COUNT, (short) (signed.getShort(ADDITIONAL_COUNT) + 1));
+    return new Signed(signed.array(), signature);
+  }
+
+  private static byte[] spelledOut(Update update) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.writeBytes(update.getHeader().toWire());
+    for (int section = Section.ZONE; section <= Section.ADDITIONAL; section++) {
+      for (Record record : update.getSection(section)) {
+        bytes.writeBytes(record.toWire(section));
+      }
+    }
+    return bytes.toByteArray();
   }
 
   Result send(Server server, Signed update) {
@@ -69,7 +93,7 @@ record UpdateClient(TsigKey key, Wire wire, Duration patience) {
     }
     try {
       byte[] bytes = wire.exchange(address.get(), update.bytes(), patience);
-      return judged(new Message(bytes), bytes, key.tsig(), update.update());
+      return judged(new Message(bytes), bytes, key.tsig(), update.signature());
     } catch (NotTakenException nobody) {
       return new Result(Outcome.REJECTED, nobody.getMessage());
     } catch (IOException nothing) {
@@ -79,12 +103,12 @@ record UpdateClient(TsigKey key, Wire wire, Duration patience) {
     }
   }
 
-  private static Result judged(Message answer, byte[] bytes, TSIG tsig, Update update) {
+  private static Result judged(Message answer, byte[] bytes, TSIG tsig, TSIGRecord signature) {
     int rcode = answer.getRcode();
     String detail = Rcode.string(rcode);
     return switch (rcode) {
       case Rcode.NOERROR, Rcode.YXRRSET, Rcode.NXRRSET -> {
-        if (tsig.verify(answer, bytes, update.getTSIG()) != Rcode.NOERROR) {
+        if (tsig.verify(answer, bytes, signature) != Rcode.NOERROR) {
           yield new Result(Outcome.UNKNOWN, detail + " without the right signature");
         }
         yield rcode == Rcode.NOERROR

@@ -52,10 +52,7 @@ enum Wire {
         } catch (ConnectException | NoRouteToHostException | SocketTimeoutException nobody) {
           throw new NotTakenException("cannot connect", nobody);
         }
-        ByteBuffer framed = ByteBuffer.allocate(2 + message.length);
-        socket
-            .getOutputStream()
-            .write(framed.putShort((short) message.length).put(message).array());
+        socket.getOutputStream().write(framed(message));
         DataInputStream in = new DataInputStream(socket.getInputStream());
         socket.setSoTimeout(left(deadline));
         byte[] answer = new byte[in.readUnsignedShort()];
@@ -84,6 +81,14 @@ enum Wire {
    */
   abstract byte[] exchange(InetSocketAddress server, byte[] message, Duration atMost)
       throws IOException, NotTakenException;
+
+  /** With its length before it, as over TCP. */
+  static byte[] framed(byte[] message) {
+    return ByteBuffer.allocate(2 + message.length)
+        .putShort((short) message.length)
+        .put(message)
+        .array();
+  }
 
   private static int left(long deadline) throws SocketTimeoutException {
     long millis = (deadline - System.nanoTime()) / 1_000_000;

@@ -5,7 +5,9 @@ import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,9 +53,13 @@ public record ZoneContent(long serial, Map<Register, Set<String>> content) {
     }
     long serial = -1;
     Map<Register, Set<String>> content = new HashMap<>();
+    Name tenant = OddRecords.top(branch.top());
+    Map<Name, List<Record>> odd = new HashMap<>();
     for (Record record : transfer.getAXFR()) {
       switch (record) {
         case SOARecord soa -> serial = soa.getSerial();
+        case Record any when any.getName().subdomain(tenant) ->
+            odd.computeIfAbsent(any.getName(), _ -> new ArrayList<>()).add(any);
         case TXTRecord txt when branch.holds(txt.getName()) ->
             content
                 .computeIfAbsent(new Register(zone, txt.getName()), _ -> new TreeSet<>())
@@ -61,6 +67,8 @@ public record ZoneContent(long serial, Map<Register, Set<String>> content) {
         default -> {}
       }
     }
+    odd.forEach((name, records) ->
+        content.put(new Register(zone, name), Set.of(OddRecords.value(records))));
     return new ZoneContent(serial, content);
   }
 }

@@ -45,7 +45,11 @@ public final class KubernetesSubject implements Subject {
   private final AtomicBoolean closing = new AtomicBoolean();
 
   private KubernetesSubject(
-      RemoteCluster cluster, List<Branch> branches, List<TsigKey> keys, Path folder)
+      RemoteCluster cluster,
+      Platform platform,
+      List<Branch> branches,
+      List<TsigKey> keys,
+      Path folder)
       throws IOException {
     RemoteCluster.Shape shape = cluster.shape();
     this.cluster = cluster;
@@ -54,9 +58,13 @@ public final class KubernetesSubject implements Subject {
     this.wholeness = Wholeness.of(cluster.name(), shape);
     this.watch = new PodWatch(cluster);
     this.logs = new PodLogs(cluster.handling(), folder);
-    this.faults = new PodFaults(cluster, shape, watch, logs);
-    this.primaries = wholeness.primaries().stream().map(watch::server).toList();
-    this.secondaries = wholeness.secondaries().stream().map(watch::server).toList();
+    this.faults = new PodFaults(cluster, shape, watch, logs, platform);
+    this.primaries =
+        wholeness.primaries().stream().map(name -> watch.server(name, _ -> true)).toList();
+    this.secondaries =
+        wholeness.secondaries().stream()
+            .map(name -> watch.server(name, pod -> pod.ready() || !faults.mayBeOnAnOldVolume()))
+            .toList();
     InetSocketAddress service = cluster.forUpdates();
     Server rw = Server.at(cluster.name() + "-rw", service);
     this.throughService = serves(rw);
@@ -73,11 +81,18 @@ public final class KubernetesSubject implements Subject {
    * @throws IOException it is not whole, a pod is not reached from here, or a key may not do that
    */
   public static KubernetesSubject of(
-      RemoteCluster cluster, List<Branch> branches, List<TsigKey> keys, Path folder)
+      RemoteCluster cluster,
+      Platform platform,
+      List<Branch> branches,
+      List<TsigKey> keys,
+      Path folder)
       throws IOException, InterruptedException {
-    KubernetesSubject subject = new KubernetesSubject(cluster, branches, keys, folder);
+    KubernetesSubject subject = new KubernetesSubject(cluster, platform, branches, keys, folder);
     try {
       subject.check();
+      if (platform.chart().isPresent()) {
+        Release.of(platform, cluster.name());
+      }
       return subject;
     } catch (IOException | InterruptedException | RuntimeException e) {
       subject.watch.close();
@@ -163,11 +178,16 @@ public final class KubernetesSubject implements Subject {
   @Override
   public Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException {
-    return closing.get() ? Optional.empty() : faults.inject(kind, random);
+    if (closing.get()) {
+      return Optional.empty();
+    }
+    return kind == FaultKind.UNREAD_TRANSFERS
+        ? leaveTransfersUnread(random)
+        : faults.inject(kind, random);
   }
 
   @Override
-  public void repair() throws IOException {
+  public void repair() throws IOException, InterruptedException {
     faults.repair();
   }
 
@@ -246,10 +266,12 @@ public final class KubernetesSubject implements Subject {
       return;
     }
     try {
-      faults.letAllGoOn();
+      faults.undoAll();
       if (!namesStay) {
         ownNames().delete();
       }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
     } finally {
       watch.close();
       cluster.close();

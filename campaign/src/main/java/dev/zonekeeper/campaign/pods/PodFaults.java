@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
-/** How each kind of fault is done to pods, with nothing but the API. */
+/** How each kind of fault is done to pods, with nothing but the API; or who else does it. */
 final class PodFaults {
   /** What a signal is sent to, for the shell in a container. */
   static final String NAMED = "$(cat /run/zonekeeper/named.pid)";
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration ROLLOUT = Duration.ofMinutes(5);
   private static final Duration HAND_OVER = Duration.ofSeconds(10);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
   private static final int LEADER_PERCENT = 45;
@@ -38,33 +37,56 @@ final class PodFaults {
   private final PodLogs logs;
   private final Revival revival;
   private final RemoteCluster.Shape shape;
+  private final Platform platform;
+  private final Rollouts rollouts;
+  private final Unfinished unfinished = new Unfinished();
+  private final ReleaseFaults release;
+  private final Obstacles obstacles;
+  private final MachineFaults machines;
   private final AtomicBoolean rolling = new AtomicBoolean();
 
-  PodFaults(RemoteCluster cluster, RemoteCluster.Shape shape, PodWatch watch, PodLogs logs) {
+  PodFaults(
+      RemoteCluster cluster,
+      RemoteCluster.Shape shape,
+      PodWatch watch,
+      PodLogs logs,
+      Platform platform) {
     this.cluster = cluster;
     this.pods = cluster.handling();
     this.watch = watch;
     this.logs = logs;
     this.shape = shape;
     this.revival = new Revival(pods, watch);
+    this.platform = platform;
+    this.rollouts = new Rollouts(cluster, revival);
+    this.release = new ReleaseFaults(platform, cluster, rollouts, unfinished);
+    this.obstacles = new Obstacles(platform, pods, unfinished);
+    this.machines = new MachineFaults(platform, cluster, unfinished);
   }
 
   /** Whether it can be done to this cluster without throwing away the last copy of something. */
   boolean knows(FaultKind kind) {
+    if (isOfThePlatform(kind) && !(platform.isFor(kind) && shape.volumes())) {
+      return false;
+    }
     return switch (kind) {
       case FORCE_ALL -> shape.volumes();
-      case WIPE -> shape.minInSync() >= ENOUGH_IN_SYNC;
+      case WIPE, OTHER_STORAGE -> shape.minInSync() >= ENOUGH_IN_SYNC;
       case DELETE_POD, FORCE_POD, EVICT_POD, ROLLING_RESTART ->
           shape.volumes() || shape.minInSync() >= ENOUGH_IN_SYNC;
       default -> kind.isOf(FaultKind.Place.KUBERNETES);
     };
   }
 
+  private static boolean isOfThePlatform(FaultKind kind) {
+    return kind.needsChart() || kind.needsMachines();
+  }
+
   /** Does it; empty when it would go too far now. */
   Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException {
     Optional<RemotePod> target = target(random);
-    if (target.isEmpty()) {
+    if (target.isEmpty() || unfinished.isOverdue()) {
       return Optional.empty();
     }
     RemotePod pod = target.get();
@@ -87,7 +109,23 @@ final class PodFaults {
         yield Optional.of(new Injection("the lease", () -> {}));
       }
       case SWITCHOVER -> switchover(random);
-      default -> Optional.empty();
+      default -> isOfThePlatform(kind) ? onThePlatform(kind, pod, random) : Optional.empty();
+    };
+  }
+
+  /** One at a time: each is undone to what it has found. */
+  private Optional<Injection> onThePlatform(FaultKind kind, RemotePod pod, RandomGenerator random)
+      throws IOException, InterruptedException {
+    if (!unfinished.isEmpty()) {
+      return Optional.empty();
+    }
+    logs.keep(watch.now());
+    return switch (kind) {
+      case QUOTA -> obstacles.quota(pod);
+      case LIMITS -> obstacles.limits(pod);
+      case NETWORK_POLICY -> obstacles.networkPolicy(pod);
+      default ->
+          kind.needsMachines() ? machines.inject(kind, pod) : release.inject(kind, pod, random);
     };
   }
 
@@ -106,7 +144,7 @@ final class PodFaults {
     return some.isEmpty() ? Optional.empty() : Optional.of(some.get(draw));
   }
 
-  private static String shown(RemotePod pod) {
+  static String shown(RemotePod pod) {
     return pod.leads() ? pod.name() + " (leader)" : pod.name();
   }
 
@@ -211,7 +249,7 @@ final class PodFaults {
   }
 
   private boolean mayLose(RemotePod pod) throws IOException {
-    if (rolling.get()) {
+    if (rolling.get() || !unfinished.isEmpty()) {
       return false;
     }
     Map<String, String> inSync = cluster.inSync();
@@ -235,7 +273,7 @@ final class PodFaults {
   }
 
   private Optional<Injection> restart(boolean primary) throws IOException {
-    if (!rolling.compareAndSet(false, true)) {
+    if (!unfinished.isEmpty() || !rolling.compareAndSet(false, true)) {
       return Optional.empty();
     }
     logs.keep(watch.now().stream().filter(pod -> pod.primary() == primary).toList());
@@ -245,23 +283,11 @@ final class PodFaults {
             primary ? "the primaries" : "the secondaries",
             () -> {
               try {
-                awaitRollout(primary);
+                rollouts.await();
               } finally {
                 rolling.set(false);
               }
             }));
-  }
-
-  private void awaitRollout(boolean primary) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + ROLLOUT.toNanos();
-    while (!cluster.isRolledOut(primary)) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new IOException(
-            "not all pods are restarted after %d s".formatted(ROLLOUT.toSeconds()));
-      }
-      revival.helpAll();
-      Thread.sleep(LOOK_AGAIN);
-    }
   }
 
   private Optional<Injection> switchover(RandomGenerator random)
@@ -299,8 +325,17 @@ final class PodFaults {
     return true;
   }
 
+  /**
+   * Whether a pod may have begun on a volume that lay unused. A secondary shows the past then until
+   * it has caught up; it is not ready for so long, and no Service sends anybody there.
+   */
+  boolean mayBeOnAnOldVolume() {
+    return release.returnsToOldVolumes();
+  }
+
   /** Helps whoever does not come back by itself, and lets go on what was stopped. */
-  void repair() throws IOException {
+  void repair() throws IOException, InterruptedException {
+    unfinished.repair();
     revival.helpAll();
     for (RemotePod pod : watch.now()) {
       if (!pod.ready() && !pod.ending() && pod.waiting().isEmpty() && pod.scheduled()) {
@@ -309,9 +344,10 @@ final class PodFaults {
     }
   }
 
-  /** Lets every {@code named} go on, as far as it can be reached. */
-  void letAllGoOn() {
+  /** Lets every {@code named} go on, as far as it can be reached, and undoes what would stay. */
+  void undoAll() throws IOException, InterruptedException {
     watch.now().forEach(this::letGoOn);
+    unfinished.finishAll();
   }
 
   private void letGoOn(RemotePod pod) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The pods as they were a moment ago; while the API server is away, as they were before that. */
 final class PodWatch implements Closeable {
@@ -51,9 +52,9 @@ final class PodWatch implements Closeable {
     return pods.stream().filter(pod -> pod.name().equals(name)).findFirst();
   }
 
-  /** The member's server, wherever its pod is at a time. */
-  Server server(String name) {
-    return new Server(name, () -> pod(name).flatMap(RemotePod::dns));
+  /** The member's server, wherever its pod is at a time; nowhere while that is not to be asked. */
+  Server server(String name, Predicate<RemotePod> isAsked) {
+    return new Server(name, () -> pod(name).filter(isAsked).flatMap(RemotePod::dns));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.zonekeeper.campaign.report;
 
 import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.fault.Fault;
+import dev.zonekeeper.campaign.fault.Timeline;
 import dev.zonekeeper.campaign.history.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import java.util.Map;
  * @param begun when clients began, by the clock that the members' logs go by
  * @param originNanos the same moment, {@link System#nanoTime()}
  * @param endNanos when the last of them ended
- * @param zonesChanged how often a zone was made or removed, besides the faults
+ * @param changes how often a zone or a key was made or removed, besides the faults
  * @param writes how many updates ended how
  * @param reads queries that were answered
  * @param names that were written to
@@ -28,12 +29,12 @@ import java.util.Map;
 public record Report(
     String subject,
     Duration duration,
-    long seed,
+    Timeline timeline,
     Instant begun,
     long originNanos,
     long endNanos,
     List<Fault> faults,
-    int zonesChanged,
+    int changes,
     Map<Outcome, Long> writes,
     long reads,
     int names,
@@ -59,14 +60,15 @@ public record Report(
 
   /** The last line of a campaign's output. */
   public String lastLine() {
-    return "anomalies: %d, acknowledged: %d, faults: %d"
-        .formatted(anomalies.size(), acknowledged(), faults.size());
+    return "anomalies: %d, acknowledged: %d, faults: %d, changes: %d"
+        .formatted(anomalies.size(), acknowledged(), faults.size(), changes);
   }
 
   /** What it was done to, and how to find it in the logs, in a line. */
   String heading() {
     return "%s; seed %d, %d s, from %s on"
-        .formatted(subject, seed, duration.toSeconds(), begun.truncatedTo(ChronoUnit.MILLIS));
+        .formatted(
+            subject, timeline.seed(), duration.toSeconds(), begun.truncatedTo(ChronoUnit.MILLIS));
   }
 
   /** For how long nothing was acknowledged around each fault, in the faults' order. */

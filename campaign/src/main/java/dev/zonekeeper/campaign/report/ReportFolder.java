@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder with the report in its two forms, and the servers' logs. */
+/** A folder with the report in its two forms, the time line, and the servers' logs. */
 public final class ReportFolder {
   private ReportFolder() {}
 
@@ -20,6 +20,7 @@ public final class ReportFolder {
     Files.createDirectories(folder);
     Files.writeString(folder.resolve("report.txt"), TextReport.of(report, true));
     Files.writeString(folder.resolve("report.html"), HtmlReport.of(report));
+    Files.writeString(folder.resolve("timeline.txt"), report.timeline().text());
     List<Path> logs;
     try (Stream<Path> files = Files.walk(servers)) {
       logs =

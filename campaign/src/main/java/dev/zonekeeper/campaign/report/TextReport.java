@@ -38,7 +38,7 @@ public final class TextReport {
     line(
         text,
         "names that a primary once showed as they had been before: %,d".formatted(report.late()));
-    line(text, "zones made and removed: %,d".formatted(report.zonesChanged()));
+    line(text, "zones and keys made and removed: %,d".formatted(report.changes()));
     line(text, "");
     table(text, report);
     anomalies(text, report.anomalies(), whole ? Integer.MAX_VALUE : MOST_SHOWN);
@@ -47,8 +47,8 @@ public final class TextReport {
   }
 
   private static void table(StringBuilder text, Report report) {
-    line(text, "%-16s %6s   %s".formatted("fault", "number", "nothing acknowledged for"));
-    line(text, "%-16s %6s   %9s %9s %9s".formatted("", "", "median", "p99", "max"));
+    line(text, "%-18s %6s   %s".formatted("fault", "number", "nothing acknowledged for"));
+    line(text, "%-18s %6s   %9s %9s %9s".formatted("", "", "median", "p99", "max"));
     List<Duration> gaps = report.gaps();
     byKind(report).forEach((kind, some) -> row(text, kind.word(), some));
     row(text, "all", gaps);
@@ -68,7 +68,7 @@ public final class TextReport {
   private static void row(StringBuilder text, String what, List<Duration> gaps) {
     line(
         text,
-        "%-16s %6d   %9s %9s %9s"
+        "%-18s %6d   %9s %9s %9s"
             .formatted(
                 what,
                 gaps.size(),

@@ -3,6 +3,9 @@ package dev.zonekeeper.campaign.subject;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.lab.LabCluster;
 import dev.zonekeeper.lab.Launcher;
@@ -10,17 +13,23 @@ import dev.zonekeeper.lab.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.Name;
 
 /** A cluster of {@code zonekeeper local} in a folder, driven through the public commands. */
 final class Cluster {
+  static final int PRIMARIES = 3;
+  static final int SECONDARIES = 2;
+
+  /** How far the ports of one member are from those of the next. */
+  static final int PORTS_OF_A_MEMBER = 10;
+
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int PRIMARIES = 3;
-  private static final int SECONDARIES = 2;
   private static final List<String> ADDRESSES = List.of("dns", "peer", "http");
 
   private final LabCluster local;
@@ -31,6 +40,7 @@ final class Cluster {
   private final AtomicInteger starts = new AtomicInteger();
   private final Path folder;
   private final Optional<Network> network;
+  private final Optional<Clocks> clocks;
   private final List<Member> members;
   private final List<TsigKey> keys;
 
@@ -39,13 +49,15 @@ final class Cluster {
       Optional<LabCluster> otherwise,
       Path folder,
       Optional<Network> network,
+      Optional<Clocks> clocks,
       List<Member> members,
       List<TsigKey> keys) {
     this.local = local;
     this.otherwise = otherwise;
     this.folder = folder;
     this.network = network;
-    this.members = members;
+    this.clocks = clocks;
+    this.members = new CopyOnWriteArrayList<>(members);
     this.keys = keys;
   }
 
@@ -69,10 +81,10 @@ final class Cluster {
     Path home = folder.toRealPath().resolve("cluster");
     Path homes = home.resolve("members");
     for (int i = 0; i < PRIMARIES; i++) {
-      members.add(new Member(homes.resolve("primary-" + i), true));
+      members.add(new Member(homes.resolve("primary-" + i), "primary-" + i));
     }
     for (int i = 0; i < SECONDARIES; i++) {
-      members.add(new Member(homes.resolve("secondary-" + i), false));
+      members.add(new Member(homes.resolve("secondary-" + i), "secondary-" + i));
     }
     List<TsigKey> keys = new ArrayList<>();
     LabCluster local =
@@ -89,7 +101,8 @@ final class Cluster {
             beside.map(other -> new LabCluster(other, home)),
             home,
             network,
-            List.copyOf(members),
+            network.isPresent() ? Clocks.in(folder.toRealPath()) : Optional.empty(),
+            members,
             keys);
     try {
       cluster.makeKeys(zones);
@@ -142,7 +155,25 @@ final class Cluster {
   }
 
   List<Member> members() {
-    return members;
+    return List.copyOf(members);
+  }
+
+  /** It has come; it takes its seat's place in the order. */
+  void has(Member member) {
+    members.add(member);
+    members.sort(Comparator.comparing(Member::seat));
+  }
+
+  void hasNoMore(Member member) {
+    members.remove(member);
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  Optional<Clocks> clocks() {
+    return clocks;
   }
 
   List<Member> primaries() {
@@ -167,11 +198,14 @@ final class Cluster {
 
   /** Starts a member whose agent is down; returns when it answers. */
   void start(Member member) throws IOException, InterruptedException {
-    if (member.pid(Member.What.AGENT).isPresent()) {
+    if (member.pid(Member.What.AGENT).isPresent() || !members.contains(member)) {
       return;
     }
     List<String> command = new ArrayList<>();
-    network.ifPresent(net -> command.addAll(net.inside(member.name())));
+    network.ifPresent(net -> command.addAll(net.inside(member.seat())));
+    if (clocks.isPresent()) {
+      command.addAll(clocks.get().of(member));
+    }
     LabCluster version = starts.getAndIncrement() % 2 == 0 ? local : otherwise.orElse(local);
     command.addAll(version.command(List.of("local", "start", member.name())));
     Program.run(command);
@@ -214,15 +248,13 @@ final class Cluster {
     Map<String, String> inSync = lease().inSync();
     boolean led = false;
     for (Member member : members) {
-      Optional<JsonNode> status = member.status();
-      if (!status.map(json -> json.path("healthy").asBoolean()).orElse(false)) {
-        return Optional.of(
-            member.name() + ": " + status.map(json -> json.path("why").asText()).orElse("silent"));
+      Optional<MemberStatus> status = member.status();
+      if (status.filter(MemberStatus::healthy).isEmpty()) {
+        return Optional.of(member.name() + ": " + status.map(MemberStatus::why).orElse("silent"));
       }
-      led |= status.get().path("role").asText().equals("leader");
-      if (member.primary()
-          && !status.get().path("incarnation").asText().equals(inSync.get(member.name()))) {
-        return Optional.of(member.name() + " is not in sync: " + status.get().path("why").asText());
+      led |= status.get().leads();
+      if (member.primary() && !status.get().incarnation().equals(inSync.get(member.name()))) {
+        return Optional.of(member.name() + " is not in sync: " + status.get().why());
       }
     }
     return led ? Optional.empty() : Optional.of("nobody leads");
@@ -247,9 +279,22 @@ final class Cluster {
     }
   }
 
-  /** What is changed of it. */
-  ClusterChanges changes() {
-    return new ClusterChanges(this, folder.resolve("cluster.json"));
+  /** What it shall be now. */
+  ClusterFile file() throws IOException {
+    try {
+      return ClusterFile.load(folder.resolve("cluster.json"));
+    } catch (ConfigException e) {
+      throw new IOException(e);
+    }
+  }
+
+  /** Changes that, as a program must. */
+  void edit(ClusterFile.Edit edit) throws IOException {
+    try {
+      ClusterFile.edit(folder.resolve("cluster.json"), edit);
+    } catch (ConfigException e) {
+      throw new IOException(e);
+    }
   }
 
   /**

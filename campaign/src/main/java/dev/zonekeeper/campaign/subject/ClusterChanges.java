@@ -2,27 +2,30 @@ package dev.zonekeeper.campaign.subject;
 
 import dev.zonekeeper.campaign.fault.Injection;
 import dev.zonekeeper.campaign.fault.WrongAnswer;
-import dev.zonekeeper.campaign.load.ZoneDesk;
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ClusterFile;
-import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
 /** What an operator changes of a cluster while it is at work: its file, by hand or by command. */
-final class ClusterChanges implements ZoneDesk {
-  private static final Name PASSING = Name.fromConstantString("passing.test.");
+final class ClusterChanges {
+  private static final Name DAMAGED = Name.fromConstantString("damaged.test.");
+  private static final List<String> NO_ZONES =
+      List.of("", "damaged", "@ 60 SOA ns. mail. (1 3600", "\0\0\0");
 
   /** Stands for a zone that is there. */
   private static final String ANY = "ANY";
@@ -36,67 +39,65 @@ final class ClusterChanges implements ZoneDesk {
           List.of("zone", "add", "wrong.test", "--file", "/dev/null"));
 
   private final Cluster cluster;
-  private final Path file;
-  private static final Duration NEXT = Duration.ofSeconds(10);
-
-  /** Zones that were asked for or removed until now. */
-  private final AtomicInteger begun = new AtomicInteger();
-
-  private volatile boolean isThere;
 
   /** The members' keys until now. */
   private final AtomicInteger keys = new AtomicInteger();
 
   private volatile TsigKey newest;
 
-  ClusterChanges(Cluster cluster, Path file) {
+  ClusterChanges(Cluster cluster) {
     this.cluster = cluster;
-    this.file = file;
   }
 
   /** Other copies of each update than until now: as few as can be, or all. */
   Injection minInSync(RandomGenerator random) throws IOException {
-    int before = load(file).minInSync();
+    int before = cluster.file().minInSync();
     int next = random.nextBoolean() ? 1 : cluster.primaries().size();
-    edit(now -> now.withMinInSync(next));
-    return new Injection(next + " copies", () -> edit(now -> now.withMinInSync(before)));
+    cluster.edit(now -> now.withMinInSync(next));
+    return new Injection(next + " copies", () -> cluster.edit(now -> now.withMinInSync(before)));
   }
 
   /** A member that the file does not name for a while. */
-  Optional<Injection> drop(Member member, String shown) throws IOException {
-    Optional<ClusterFile.Member> entry = load(file).member(member.name());
-    return entry.isEmpty() ? Optional.empty() : Optional.of(drop(entry.get(), shown));
-  }
-
-  private Injection drop(ClusterFile.Member entry, String shown) throws IOException {
-    edit(now ->
-        now.withMembers(
-            now.members().stream().filter(m -> !m.name().equals(entry.name())).toList()));
-    return new Injection(
-        shown,
-        () ->
-            edit(now -> {
-              List<ClusterFile.Member> members = new ArrayList<>(now.members());
-              members.add(entry);
-              return now.withMembers(members);
-            }));
+  Optional<Injection> drop(Member member) throws IOException {
+    Optional<ClusterFile.Member> entry = cluster.file().member(member.name());
+    if (entry.isEmpty()) {
+      return Optional.empty();
+    }
+    String target = member.shown();
+    cluster.edit(now ->
+        now.withMembers(now.members().stream().filter(m -> !m.equals(entry.get())).toList()));
+    return Optional.of(
+        new Injection(
+            target,
+            () ->
+                cluster.edit(now -> {
+                  boolean wasReplaced =
+                      now.members().stream().anyMatch(m -> m.dns().equals(entry.get().dns()));
+                  return wasReplaced || !cluster.members().contains(member)
+                      ? now
+                      : now.withMembers(
+                          Stream.concat(now.members().stream(), entry.stream()).toList());
+                })));
   }
 
   /** A client's key that the file does not name for a while. */
   Optional<Injection> dropKey(RandomGenerator random) throws IOException {
-    List<ClusterFile.Key> keys = load(file).keys();
+    List<ClusterFile.Key> keys =
+        cluster.file().keys().stream()
+            .filter(key -> !key.name().toString(true).equals(CommandDesk.KEY))
+            .toList();
     if (keys.size() < 2) {
       return Optional.empty(); // a file without keys may be one that a program has damaged
     }
     int place = 1 + random.nextInt(keys.size() - 1); // the first may change the zone that passes
     ClusterFile.Key key = keys.get(place);
-    edit(now ->
+    cluster.edit(now ->
         now.withKeys(now.keys().stream().filter(k -> !k.name().equals(key.name())).toList()));
     return Optional.of(
         new Injection(
             "key " + key.name(),
             () ->
-                edit(now -> {
+                cluster.edit(now -> {
                   List<ClusterFile.Key> all = new ArrayList<>(now.keys());
                   all.add(Math.min(place, all.size()), key);
                   return now.withKeys(all);
@@ -108,7 +109,7 @@ final class ClusterChanges implements ZoneDesk {
    * old one. Between two steps all of them have the time to read the file.
    */
   Injection nextClusterKey() throws IOException {
-    Path keyFile = file.resolveSibling("keys").resolve("cluster.key");
+    Path keyFile = cluster.folder().resolve("keys").resolve("cluster.key");
     List<TsigKey> now = TsigKey.read(keyFile);
     TsigKey first = now.getFirst();
     List<TsigKey> next;
@@ -132,7 +133,7 @@ final class ClusterChanges implements ZoneDesk {
    */
   Optional<Injection> askForWhatCannotBe(RandomGenerator random)
       throws IOException, InterruptedException {
-    String zone = load(file).zones().getFirst().name().toString(true);
+    String zone = cluster.file().zones().getFirst().name().toString(true);
     List<String> command =
         WRONG.get(random.nextInt(WRONG.size())).stream()
             .map(word -> word.equals(ANY) ? zone : word)
@@ -145,64 +146,41 @@ final class ClusterChanges implements ZoneDesk {
     throw new WrongAnswer("it was taken: " + String.join(" ", command));
   }
 
-  /** Blocks until a zone begins to come or to go; false if none does for a while. */
-  boolean awaitNext() throws InterruptedException {
-    int before = begun.get();
-    long deadline = System.nanoTime() + NEXT.toNanos();
-    while (begun.get() == before) {
-      if (System.nanoTime() - deadline > 0) {
-        return false;
+  /**
+   * The seeds of the zones that stay are written over or deleted, which nobody should notice; and
+   * the file asks for a zone with such a seed, which must hinder nobody.
+   */
+  Optional<Injection> damageSeeds(RandomGenerator random) throws IOException {
+    ClusterFile file = cluster.file();
+    if (file.zone(DAMAGED).isPresent()) {
+      return Optional.empty();
+    }
+    Path seed = cluster.folder().resolve("seeds").resolve("damaged.zone");
+    Files.writeString(seed, NO_ZONES.get(random.nextInt(NO_ZONES.size())));
+    Map<Path, byte[]> good = new HashMap<>();
+    for (ClusterFile.Zone zone : file.zones()) {
+      if (!zone.name().equals(CommandDesk.ZONE)) {
+        Path its = zone.seed().orElseThrow();
+        good.put(its, Files.readAllBytes(its));
+        Files.delete(its);
+        if (random.nextBoolean()) {
+          Files.copy(seed, its);
+        }
       }
-      Thread.sleep(2);
     }
-    return true;
-  }
-
-  private static ClusterFile load(Path file) throws IOException {
-    try {
-      return ClusterFile.load(file);
-    } catch (ConfigException e) {
-      throw new IOException(e);
-    }
-  }
-
-  private void edit(ClusterFile.Edit edit) throws IOException {
-    try {
-      ClusterFile.edit(file, edit);
-    } catch (ConfigException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public Name zone() {
-    return PASSING;
-  }
-
-  /** Whether the zone is known to be there. */
-  boolean isThere() {
-    return isThere;
-  }
-
-  @Override
-  public boolean add() throws InterruptedException {
-    isThere = isDone("add");
-    return isThere;
-  }
-
-  @Override
-  public boolean remove() throws InterruptedException {
-    isThere = false;
-    return isDone("remove");
-  }
-
-  private boolean isDone(String what) throws InterruptedException {
-    begun.incrementAndGet();
-    try {
-      cluster.run(List.of("zone", what, PASSING.toString(true)));
-      return true;
-    } catch (IOException notNow) {
-      return false;
-    }
+    ClusterFile.Zone wish = new ClusterFile.Zone(DAMAGED, Optional.of(seed), List.of());
+    cluster.edit(
+        now -> now.withZones(Stream.concat(now.zones().stream(), Stream.of(wish)).toList()));
+    return Optional.of(
+        new Injection(
+            "all",
+            () -> {
+              for (Map.Entry<Path, byte[]> one : good.entrySet()) {
+                Files.write(one.getKey(), one.getValue());
+              }
+              cluster.edit(now ->
+                  now.withZones(
+                      now.zones().stream().filter(zone -> !zone.name().equals(DAMAGED)).toList()));
+            }));
   }
 }

@@ -1,14 +1,14 @@
 package dev.zonekeeper.campaign.subject;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.zonekeeper.campaign.load.Server;
+import dev.zonekeeper.cluster.config.AgentFile;
+import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.lab.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * One member of a cluster, as it lies in the cluster's folder.
  *
  * @param folder its own folder
- * @param primary whether it belongs to the primary set
+ * @param seat where it is, called as the first member there: see {@link Membership}
  */
-record Member(Path folder, boolean primary) {
+record Member(Path folder, String seat) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMillis(700);
 
@@ -38,6 +38,20 @@ record Member(Path folder, boolean primary) {
 
   String name() {
     return folder.getFileName().toString();
+  }
+
+  /** Who it is, and whether it leads: faults of a leader are others than those of a standby. */
+  String shown() {
+    return leads() ? name() + " (leader)" : name();
+  }
+
+  /** Whether it belongs to the primary set. */
+  boolean primary() {
+    return seat.startsWith("primary");
+  }
+
+  Path log() {
+    return folder.resolve("log").resolve("agent.log");
   }
 
   Path data() {
@@ -55,12 +69,12 @@ record Member(Path folder, boolean primary) {
     return folder.resolve("agent.json");
   }
 
-  Server server() throws IOException {
-    return Server.at(name(), address("dns"));
-  }
-
-  private InetSocketAddress address(String field) throws IOException {
-    return Addresses.parse(JSON.readTree(agentFile().toFile()).path(field).asText());
+  AgentFile agent() throws IOException {
+    try {
+      return AgentFile.load(agentFile());
+    } catch (ConfigException e) {
+      throw new IOException(e);
+    }
   }
 
   /**
@@ -95,6 +109,11 @@ record Member(Path folder, boolean primary) {
     }
   }
 
+  /** KILL to both, without the time that it takes to start a program. */
+  void kill() {
+    pids().forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+  }
+
   boolean leads() {
     try {
       return Files.readString(folder.resolve("run").resolve("role")).strip().equals("leader");
@@ -115,14 +134,14 @@ record Member(Path folder, boolean primary) {
   }
 
   /** What its agent says of itself; empty when it does not answer. */
-  Optional<JsonNode> status() {
+  Optional<MemberStatus> status() {
     try {
-      URI uri = URI.create("http://" + Addresses.format(address("http")) + "/status");
+      URI uri = URI.create("http://" + Addresses.format(agent().settings().http()) + "/status");
       HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
       connection.setConnectTimeout((int) PATIENCE.toMillis());
       connection.setReadTimeout((int) PATIENCE.toMillis());
       try (InputStream answer = connection.getInputStream()) {
-        return Optional.of(JSON.readTree(answer));
+        return Optional.of(JSON.readValue(answer, MemberStatus.class));
       } finally {
         connection.disconnect();
       }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.random.RandomGenerator;
 
 /** How each kind of fault is done to the members of a cluster. */
@@ -21,20 +22,24 @@ final class MemberFaults {
   private static final Duration LEAST_SYNC = Duration.ofMillis(50);
   private static final Duration MOST_SYNC = Duration.ofMillis(1500);
   private static final Duration NOTICED = Duration.ofSeconds(25);
-  private static final int MOST_OF_A_CHANGE_MILLIS = 1500;
+  private static final Duration GONE = Duration.ofMillis(1500);
   private static final int LEADER_PERCENT = 45;
   private static final int PRIMARY_PERCENT = 35;
 
   private final Cluster cluster;
   private final ClusterChanges changes;
+  private final Membership membership;
+  private final AimedKills aimed;
   private final boolean slowsDisks;
 
   /** Members of which a zone was damaged, and which may not have noticed yet. */
   private final Set<Member> damaged = ConcurrentHashMap.newKeySet();
 
-  MemberFaults(Cluster cluster, ClusterChanges changes) throws InterruptedException {
+  MemberFaults(Cluster cluster, Membership membership) throws InterruptedException {
     this.cluster = cluster;
-    this.changes = changes;
+    this.changes = new ClusterChanges(cluster);
+    this.membership = membership;
+    this.aimed = new AimedKills(cluster);
     this.slowsDisks = SlowSyncs.arePossible();
   }
 
@@ -51,25 +56,36 @@ final class MemberFaults {
       case STOP_NAMED -> Optional.of(stop(member, What.NAMED));
       case STOP_MEMBER -> Optional.of(stop(member, What.AGENT, What.NAMED));
       case SLOW_NAMED ->
-          Optional.of(Slowness.of(shown(member), signal -> member.signal(signal, What.NAMED)));
+          Optional.of(Slowness.of(member.shown(), signal -> member.signal(signal, What.NAMED)));
       case SLOW_DISK -> slowDisk(member, random);
       case TERMINATE -> Optional.of(terminate(member));
       case WIPE -> wipe(member);
       case DAMAGE_ZONE -> damage(member, random);
       case MIN_IN_SYNC -> Optional.of(changes.minInSync(random));
-      case DROP_MEMBER -> member.primary() ? changes.drop(member, shown(member)) : Optional.empty();
+      case DROP_MEMBER -> member.primary() ? changes.drop(member) : Optional.empty();
       case DROP_KEY -> changes.dropKey(random);
       case CLUSTER_KEY -> Optional.of(changes.nextClusterKey());
       case REFUSED_CHANGE -> changes.askForWhatCannotBe(random);
-      case KILL_IN_CHANGE -> killInChange(random);
+      case KILL_IN_CHANGE -> aimed.at(Ambush.OF_A_CHANGE, () -> () -> {}, random);
+      case KILL_IN_HANDOVER -> aimed.at(Ambush.OF_A_HANDOVER, this::beginSwitchover, random);
+      case KILL_IN_MEMBERS ->
+          random.nextBoolean()
+              ? aimed.at(Ambush.OF_GOING, () -> beginToGo(random), random)
+              : aimed.at(Ambush.OF_COMING, () -> beginToCome(random), random);
+      case ADD_MEMBER -> Optional.of(membership.add());
+      case REPLACE_MEMBER, RENAME_MEMBER ->
+          anotherDiskIsInSync(member)
+              ? membership.replace(member, kind == FaultKind.RENAME_MEMBER)
+              : Optional.empty();
+      case DAMAGE_SEEDS -> changes.damageSeeds(random);
+      case CLOCK_JUMP -> Optional.of(cluster.clocks().orElseThrow().jump(member, random));
       case DELETE_LEASE -> Optional.of(deleteLease());
       case SWITCHOVER -> switchover();
       case FULL_DISK -> Optional.of(fill(member));
       case DELAY -> delay(member, random);
       case ISOLATE, CUT_OFF, CUT_LINK, MUTE, DEAF, RANDOM_CUTS, LOSS ->
           Optional.of(cut(kind, member, random));
-      case CRASH_AGENT, DELETE_POD, FORCE_POD, FORCE_ALL, EVICT_POD, ROLLING_RESTART ->
-          Optional.empty();
+      default -> Optional.empty();
     };
   }
 
@@ -79,37 +95,37 @@ final class MemberFaults {
     if (draw < LEADER_PERCENT && !leaders.isEmpty()) {
       return any(leaders, random);
     }
-    return any(
-        draw < LEADER_PERCENT + PRIMARY_PERCENT ? cluster.primaries() : cluster.secondaries(),
-        random);
+    boolean primary = draw < LEADER_PERCENT + PRIMARY_PERCENT || cluster.secondaries().isEmpty();
+    return any(primary ? cluster.primaries() : cluster.secondaries(), random);
   }
 
   private static Member any(List<Member> members, RandomGenerator random) {
     return members.get(random.nextInt(members.size()));
   }
 
-  /** Who it is, and whether it led: faults of a leader are others than those of a standby. */
-  private static String shown(Member member) {
-    return member.leads() ? member.name() + " (leader)" : member.name();
-  }
-
   private Injection kill(Member member, What... processes)
       throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     member.signal("KILL", processes);
     return new Injection(target, () -> cluster.start(member));
   }
 
-  private Optional<Injection> killInChange(RandomGenerator random)
+  private Injection.Undo beginSwitchover() {
+    FutureTask<?> command = new FutureTask<>(this::switchover);
+    Thread.ofVirtual().start(command);
+    return () -> command.cancel(true);
+  }
+
+  private Injection.Undo beginToGo(RandomGenerator random) throws IOException {
+    return changes.drop(any(cluster.primaries(), random)).map(Injection::undo).orElse(() -> {});
+  }
+
+  private Injection.Undo beginToCome(RandomGenerator random)
       throws IOException, InterruptedException {
-    if (!changes.awaitNext()) {
-      return Optional.empty();
-    }
-    Thread.sleep(random.nextInt(MOST_OF_A_CHANGE_MILLIS));
-    Optional<Member> leader = cluster.primaries().stream().filter(Member::leads).findFirst();
-    return leader.isEmpty()
-        ? Optional.empty()
-        : Optional.of(kill(leader.get(), What.AGENT, What.NAMED));
+    Injection.Undo comes = beginToGo(random);
+    Thread.sleep(GONE);
+    comes.run();
+    return () -> {};
   }
 
   private Injection killAll() throws IOException, InterruptedException {
@@ -121,7 +137,7 @@ final class MemberFaults {
 
   private static Injection stop(Member member, What... processes)
       throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     member.signal("STOP", processes);
     return new Injection(target, () -> member.signal("CONT", processes));
   }
@@ -135,12 +151,12 @@ final class MemberFaults {
       throws IOException, InterruptedException {
     Duration delay =
         LEAST_SYNC.plusMillis(random.nextLong(MOST_SYNC.minus(LEAST_SYNC).toMillis() + 1));
-    String target = "%s, %d ms a sync".formatted(shown(member), delay.toMillis());
+    String target = "%s, %d ms a sync".formatted(member.shown(), delay.toMillis());
     return SlowSyncs.of(member.pids(), delay).map(slow -> new Injection(target, slow::end));
   }
 
   private Injection terminate(Member member) throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     member.signal("TERM", What.AGENT);
     return new Injection(
         target,
@@ -156,7 +172,7 @@ final class MemberFaults {
    * in the in-sync set, and the very disk that was in sync.
    */
   private Optional<Injection> wipe(Member member) throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     member.signal("KILL", What.AGENT, What.NAMED);
     awaitEnd(member, What.AGENT);
     awaitEnd(member, What.NAMED);
@@ -171,7 +187,7 @@ final class MemberFaults {
   /** Writes over all files of one zone, if some other disk surely has it. */
   private Optional<Injection> damage(Member member, RandomGenerator random)
       throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     member.signal("KILL", What.AGENT, What.NAMED);
     awaitEnd(member, What.AGENT);
     awaitEnd(member, What.NAMED);
@@ -244,7 +260,7 @@ final class MemberFaults {
   }
 
   private static Injection fill(Member member) throws IOException {
-    String target = shown(member);
+    String target = member.shown();
     SmallDisk disk = new SmallDisk(member.data());
     disk.fill();
     return new Injection(target, disk::free);
@@ -252,12 +268,12 @@ final class MemberFaults {
 
   private Optional<Injection> delay(Member member, RandomGenerator random)
       throws IOException, InterruptedException {
-    String target = shown(member);
+    String target = member.shown();
     int millis = 20 + random.nextInt(180);
     return cluster
         .network()
         .orElseThrow()
-        .delay(member.name(), millis, millis / 2)
+        .delay(member.seat(), millis, millis / 2)
         .map(cut -> new Injection(target, cut::mend));
   }
 
@@ -265,16 +281,16 @@ final class MemberFaults {
       throws IOException, InterruptedException {
     Network network = cluster.network().orElseThrow();
     List<String> others =
-        cluster.members().stream().map(Member::name).filter(n -> !n.equals(member.name())).toList();
+        cluster.members().stream().map(Member::seat).filter(n -> !n.equals(member.seat())).toList();
     List<Map.Entry<String, String>> out =
-        others.stream().map(other -> Map.entry(member.name(), other)).toList();
+        others.stream().map(other -> Map.entry(member.seat(), other)).toList();
     List<Map.Entry<String, String>> in =
-        others.stream().map(other -> Map.entry(other, member.name())).toList();
-    String target = shown(member);
+        others.stream().map(other -> Map.entry(other, member.seat())).toList();
+    String target = member.shown();
     Network.AutoCut cut;
     switch (kind) {
-      case ISOLATE -> cut = network.isolate(member.name());
-      case LOSS -> cut = network.lose(member.name(), 30);
+      case ISOLATE -> cut = network.isolate(member.seat());
+      case LOSS -> cut = network.lose(member.seat(), 30);
       case MUTE -> cut = network.oneWay(out);
       case DEAF -> cut = network.oneWay(in);
       case CUT_OFF -> cut = network.oneWay(both(out, in));
@@ -296,7 +312,7 @@ final class MemberFaults {
     for (Member from : cluster.members()) {
       for (Member to : cluster.members()) {
         if (!from.equals(to) && random.nextInt(100) < 35) {
-          pairs.add(Map.entry(from.name(), to.name()));
+          pairs.add(Map.entry(from.seat(), to.seat()));
         }
       }
     }

@@ -19,12 +19,12 @@ import java.util.List;
 record SmallDisk(Path folder) {
   private static final int CHUNK_BYTES = 64 * 1024;
 
-  /** Puts a file system of 64 MiB in the memory there. For root, while nobody uses the folder. */
+  /** Puts a file system of 192 MiB in the memory there. For root, while nobody uses the folder. */
   void mount() throws IOException, InterruptedException {
     Path aside = aside();
     Files.move(folder, aside);
     Files.createDirectory(folder);
-    Program.run(List.of("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", folder.toString()));
+    Program.run(List.of("mount", "-t", "tmpfs", "-o", "size=192m", "tmpfs", folder.toString()));
     Program.run(List.of("cp", "-a", aside + "/.", folder.toString()));
   }
 

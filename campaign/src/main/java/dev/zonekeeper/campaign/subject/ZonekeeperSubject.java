@@ -4,14 +4,13 @@ import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.fault.Injection;
 import dev.zonekeeper.campaign.fault.Subject;
 import dev.zonekeeper.campaign.load.Branch;
+import dev.zonekeeper.campaign.load.Desk;
 import dev.zonekeeper.campaign.load.Server;
-import dev.zonekeeper.campaign.load.ZoneDesk;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.lab.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -24,21 +23,21 @@ public final class ZonekeeperSubject implements Subject {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
 
   private final Cluster cluster;
-  private final ClusterChanges changes;
+  private final CommandDesk desk;
   private final MemberFaults faults;
   private final List<Name> zones;
-  private final List<Server> primaries = new ArrayList<>();
-  private final List<Server> secondaries = new ArrayList<>();
+  private final List<Server> primaries;
+  private final List<Server> secondaries;
 
   private ZonekeeperSubject(Cluster cluster, List<Name> zones)
       throws IOException, InterruptedException {
     this.cluster = cluster;
-    this.changes = cluster.changes();
-    this.faults = new MemberFaults(cluster, changes);
+    this.desk = new CommandDesk(cluster);
+    Membership membership = new Membership(cluster);
+    this.faults = new MemberFaults(cluster, membership);
     this.zones = zones;
-    for (Member member : cluster.members()) {
-      (member.primary() ? primaries : secondaries).add(member.server());
-    }
+    this.primaries = membership.servers(true);
+    this.secondaries = membership.servers(false);
   }
 
   /**
@@ -70,20 +69,20 @@ public final class ZonekeeperSubject implements Subject {
   public String inWords() {
     return "Zonekeeper, %d primaries and %d secondaries, %s"
         .formatted(
-            primaries.size(),
-            secondaries.size(),
+            Cluster.PRIMARIES,
+            Cluster.SECONDARIES,
             cluster.network().isPresent() ? "each in a network of its own" : "on loopback");
   }
 
   @Override
   public List<Branch> branches() {
-    Stream<Name> passing = changes.isThere() ? Stream.of(changes.zone()) : Stream.empty();
+    Stream<Name> passing = desk.isThere() ? Stream.of(desk.zone()) : Stream.empty();
     return Stream.concat(zones.stream(), passing).map(Branch::of).toList();
   }
 
   @Override
-  public Optional<ZoneDesk> zoneDesk() {
-    return Optional.of(changes);
+  public Optional<Desk> desk() {
+    return Optional.of(desk);
   }
 
   @Override
@@ -93,7 +92,14 @@ public final class ZonekeeperSubject implements Subject {
 
   @Override
   public List<Server> forUpdates() {
-    return List.copyOf(primaries);
+    return cluster.primaries().stream().map(this::server).toList();
+  }
+
+  private Server server(Member member) {
+    return Stream.concat(primaries.stream(), secondaries.stream())
+        .filter(server -> server.name().equals(member.seat()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override
@@ -111,6 +117,9 @@ public final class ZonekeeperSubject implements Subject {
     if (kind == FaultKind.DELAY) {
       return cluster.network().map(Network::delays).orElse(false);
     }
+    if (kind == FaultKind.CLOCK_JUMP) {
+      return cluster.clocks().isPresent();
+    }
     if (kind == FaultKind.SLOW_DISK) {
       return faults.slowsDisks();
     }
@@ -121,7 +130,9 @@ public final class ZonekeeperSubject implements Subject {
   @Override
   public Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException {
-    return faults.inject(kind, random);
+    return kind == FaultKind.UNREAD_TRANSFERS
+        ? leaveTransfersUnread(random)
+        : faults.inject(kind, random);
   }
 
   @Override
@@ -143,7 +154,7 @@ public final class ZonekeeperSubject implements Subject {
         cluster.switchover(Optional.of(member));
       }
       awaitWhole();
-      look.at(member.server());
+      look.at(server(member));
     }
     for (Server secondary : secondaries) {
       look.at(secondary);

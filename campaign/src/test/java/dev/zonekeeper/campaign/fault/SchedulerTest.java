@@ -105,6 +105,42 @@ class SchedulerTest {
   }
 
   @Test
+  void the_time_line_does_the_same_again_whatever_the_seed() throws InterruptedException {
+    Notes first = new Notes();
+    Notes again = new Notes();
+    String text = run(first, 5).timeline().text().replaceAll("(?m)^ *[0-9.]+ ", "0 ");
+
+    new Scheduler(again, QUICK, 6, _ -> {}).replay(Timeline.parse(text));
+
+    assertThat(again.done).isNotEmpty().isEqualTo(first.done);
+    assertThat(again.under).isZero();
+  }
+
+  @Test
+  void a_time_line_of_which_lines_were_taken_out_leaves_no_fault_behind()
+      throws InterruptedException {
+    Notes notes = new Notes();
+    Scheduler scheduler = new Scheduler(notes, QUICK, 1, _ -> {});
+
+    scheduler.replay(
+        Timeline.parse(
+            """
+            seed 1
+            0.001 do kill-all 7 # all
+            # 0.002 do switchover 8
+            0.003 undo switchover
+            0.004 do delete-lease 9
+            0.005 undo delete-lease
+            """));
+
+    assertThat(
+            scheduler.timeline().text().lines().skip(1).map(line -> line.strip().split(" ", 2)[1]))
+        .containsExactly(
+            "do kill-all 7 # it", "do delete-lease 9 # it", "undo delete-lease", "undo kill-all");
+    assertThat(notes.under).isZero();
+  }
+
+  @Test
   void every_fault_is_undone_and_kept_with_its_times() throws InterruptedException {
     Notes notes = new Notes();
 

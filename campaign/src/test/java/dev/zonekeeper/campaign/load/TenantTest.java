@@ -2,25 +2,37 @@ package dev.zonekeeper.campaign.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Section;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Update;
 
 /** What is odd can be written all the same. */
 class TenantTest {
   private static final Name ZONE = Name.fromConstantString("a.example.");
 
-  @ParameterizedTest
-  @FieldSource("dev.zonekeeper.campaign.load.Tenant#ODD")
-  void each_record_is_one(String typeAndData) throws IOException {
-    assertThat(Tenant.record(ZONE, 60, typeAndData).toWire(Section.UPDATE)).isNotEmpty();
-  }
+  @Test
+  void what_is_huge_fits_into_a_message_however_it_is_spelled() throws IOException {
+    TsigKey key = TsigKey.generate("k.", new SecureRandom());
+    UpdateClient client = new UpdateClient(key, Wire.TCP, Duration.ZERO);
+    Name longest =
+        Names.below(OddRecords.LABELS.getLast().formatted(123_456), OddRecords.top(ZONE));
+    for (String text : OddRecords.HUGE) {
+      for (boolean compressed : List.of(true, false)) {
+        Update update = new Update(ZONE);
+        OddRecords.of(longest, 60, text).forEach(update::add);
 
-  @ParameterizedTest
-  @FieldSource("dev.zonekeeper.campaign.load.Tenant#LABELS")
-  void each_name_is_one(String labels) throws IOException {
-    assertThat(Name.fromString(labels.formatted(123_456), ZONE).subdomain(ZONE)).isTrue();
+        byte[] bytes = client.signed(update, compressed).bytes();
+
+        assertThat(bytes.length).isLessThanOrEqualTo(Message.MAXLENGTH);
+        assertThat(key.tsig().verify(new Message(bytes), bytes, null)).isEqualTo(Rcode.NOERROR);
+      }
+    }
   }
 }

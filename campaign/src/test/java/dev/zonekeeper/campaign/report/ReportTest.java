@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.fault.Fault;
 import dev.zonekeeper.campaign.fault.FaultKind;
+import dev.zonekeeper.campaign.fault.Timeline;
 import dev.zonekeeper.campaign.history.Outcome;
 import java.io.IOException;
 import java.io.StringReader;
@@ -28,7 +29,7 @@ class ReportTest {
     return new Report(
         "three servers & a <script>",
         Duration.ofSeconds(10),
-        7,
+        new Timeline(7, List.of()),
         Instant.parse("2026-01-02T03:04:05.678901Z"),
         0,
         10 * SECOND,
@@ -49,7 +50,7 @@ class ReportTest {
   void the_last_line_is_for_programs() {
     String text = TextReport.of(report(List.of()), false);
 
-    assertThat(text).endsWith("\nanomalies: 0, acknowledged: 3, faults: 2\n");
+    assertThat(text).endsWith("\nanomalies: 0, acknowledged: 3, faults: 2, changes: 8\n");
   }
 
   @Test
@@ -71,7 +72,7 @@ class ReportTest {
     assertThat(TextReport.of(report(many), false))
         .contains("evidence0")
         .doesNotContain("evidence8")
-        .endsWith("\nanomalies: 9, acknowledged: 3, faults: 2\n");
+        .endsWith("\nanomalies: 9, acknowledged: 3, faults: 2, changes: 8\n");
     assertThat(TextReport.of(report(many), true)).contains("evidence8");
   }
 

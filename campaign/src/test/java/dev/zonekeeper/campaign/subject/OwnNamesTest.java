@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.zonekeeper.campaign.history.Register;
 import dev.zonekeeper.campaign.load.Branch;
+import dev.zonekeeper.campaign.load.OddRecords;
 import dev.zonekeeper.campaign.load.OwnNames;
 import dev.zonekeeper.campaign.load.Server;
 import dev.zonekeeper.campaign.load.ServerWatch;
@@ -19,13 +21,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
@@ -70,10 +76,14 @@ class OwnNamesTest {
   private void write(String name) throws IOException {
     Update update = new Update(ZONE);
     update.add(new TXTRecord(Name.fromString(name, ZONE), 1, 60, "x"));
+    assertThat(send(update)).isZero();
+  }
+
+  private int send(Update update) throws IOException {
     SimpleResolver resolver = new SimpleResolver(address());
     resolver.setTSIGKey(key.tsig());
     resolver.setTimeout(Duration.ofSeconds(10));
-    assertThat(resolver.send(update).getRcode()).isZero();
+    return resolver.send(update).getRcode();
   }
 
   private InetSocketAddress address() {
@@ -89,6 +99,30 @@ class OwnNamesTest {
 
   private OwnNames names(TsigKey with) {
     return new OwnNames(List.of(OwnNames.branch(ZONE, 7)), List.of(with), named.server());
+  }
+
+  /** Else the tenant would try nothing with it, or the judge find an anomaly where none is. */
+  @Test
+  void each_odd_record_is_taken_and_comes_back_as_the_same_value() throws Exception {
+    Map<Register, Set<String>> sent = new HashMap<>();
+    for (String labels : OddRecords.LABELS) {
+      for (String text : OddRecords.SMALL) {
+        Name name = Name.fromString(labels.formatted(sent.size()), OddRecords.top(ZONE));
+        var records = OddRecords.of(name, Integer.MAX_VALUE, text);
+        Update update = new Update(ZONE);
+        records.forEach(update::add);
+        if (OddRecords.areIgnored(name, text) || send(update) != Rcode.NOERROR) {
+          assertThat(labels)
+              .as("an ordinary name takes %s", text)
+              .isNotEqualTo(OddRecords.LABELS.getFirst());
+        } else {
+          sent.put(new Register(ZONE, name), Set.of(OddRecords.value(records)));
+        }
+      }
+    }
+
+    assertThat(ZoneContent.of(named.server(), Branch.of(ZONE), key).content())
+        .containsExactlyInAnyOrderEntriesOf(sent);
   }
 
   @Test
