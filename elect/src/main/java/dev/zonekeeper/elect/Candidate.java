@@ -224,10 +224,21 @@ public final class Candidate {
       return Duration.ZERO;
     }
     // Somebody may have edited it: what a leader goes by is what the replicas were started with.
-    Duration whole =
-        lease.duration().compareTo(timing.lease()) > 0 ? lease.duration() : timing.lease();
+    boolean asWritten = lease.duration().compareTo(timing.lease()) > 0 || isTakenAgain(lease);
+    Duration whole = asWritten ? lease.duration() : timing.lease();
     // To others each of its attempts is a sign of life. They need the time to wait that out first.
     return getsNoAnswers ? whole.plus(timing.retry().multipliedBy(2)) : whole;
+  }
+
+  /**
+   * From one term to the next for the same time: that is a replica's word, and no edit. One that
+   * gets no answers tries again soon after that time, however long others would wait.
+   */
+  private boolean isTakenAgain(Lease lease) {
+    return seen.map(s -> s.lease().lease())
+        .filter(before -> before.holder().isPresent() && before.epoch() < lease.epoch())
+        .filter(before -> before.duration().equals(lease.duration()))
+        .isPresent();
   }
 
   /**

@@ -99,6 +99,19 @@ class CandidateTest {
   }
 
   @Test
+  void who_gets_no_answers_lets_one_lead_whose_lease_lasts_longer() {
+    for (int seed = 0; seed < SEEDS / 10; seed++) {
+      World world = new World(seed, 1);
+      world.deafenTheNextTaker();
+      world.run(Duration.ZERO, Duration.ofMinutes(1));
+
+      world.add(Duration.ofMinutes(2));
+      world.run(Duration.ZERO, Duration.ofMinutes(1));
+      assertThat(world.running()).as("seed " + seed).hasSize(1);
+    }
+  }
+
+  @Test
   void the_leader_stays_however_wall_clocks_are_set() {
     World world = new World(1, 3);
     world.run(Duration.ZERO, Duration.ofSeconds(30));

@@ -35,8 +35,14 @@ final class World {
   World(long seed, int size) {
     this.random = new Random(seed);
     for (int i = 0; i < size; i++) {
-      replicas.add(new Replica("r" + i));
+      add(TIMING.lease());
     }
+  }
+
+  /** One more, whose lease lasts so long. */
+  void add(Duration lease) {
+    Timing timing = new Timing(lease, TIMING.renewDeadline(), TIMING.retry());
+    replicas.add(new Replica("r" + replicas.size(), timing));
   }
 
   Optional<String> wrong() {
@@ -139,6 +145,7 @@ final class World {
   /** One of them, with its program. */
   final class Replica implements Hands, LeaseStore, Nomination {
     private final String name;
+    private final Timing timing;
     private final long clockSkew = random.nextInt(1_000_000);
     private Candidate candidate;
     private long due = now + random.nextInt(1_000);
@@ -157,8 +164,9 @@ final class World {
     private long killAt;
     private boolean byItself;
 
-    Replica(String name) {
+    Replica(String name, Timing timing) {
       this.name = name;
+      this.timing = timing;
       this.candidate = born();
     }
 
@@ -170,7 +178,7 @@ final class World {
               this,
               this,
               Announcer.NONE,
-              TIMING,
+              timing,
               Duration.ofSeconds(4),
               () -> Duration.ofMillis(now + clockSkew),
               () -> Instant.ofEpochMilli(now + wallClockOff),
