@@ -55,6 +55,9 @@ public final class Candidate {
    */
   private long triedTerm;
 
+  /** The last term that it has had. */
+  private long ledTerm;
+
   /** The lease was its own by an attempt without an answer, and the next one got none either. */
   private boolean getsNoAnswers;
 
@@ -283,6 +286,7 @@ public final class Candidate {
           log.works();
           log.say("leads, term " + mine.epoch() + "; " + before(sent));
           highestTerm = mine.epoch();
+          ledTerm = mine.epoch();
           getsNoAnswers = false;
           term = Optional.of(new Term(around, new Versioned(mine, taken.now().version()), sent));
         }
@@ -290,7 +294,7 @@ public final class Candidate {
       }
       return Turn.AGAIN_SOON;
     } catch (IOException e) {
-      getsNoAnswers |= isOwn(now.lease());
+      getsNoAnswers |= isOwn(now.lease()) && now.lease().epoch() > ledTerm;
       return cannot("the lease is free and cannot be taken: " + Log.why(e));
     }
   }

@@ -112,6 +112,19 @@ class CandidateTest {
   }
 
   @Test
+  void a_leader_that_was_cut_off_waits_for_the_next_one_no_longer_than_the_lease_lasts() {
+    World world = new World(1, 2);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+    long term = world.term();
+
+    world.cutOffTheLeader();
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+
+    assertThat(world.term()).isEqualTo(term + 1);
+    assertThat(world.said()).noneMatch(line -> line.contains("may be silent for"));
+  }
+
+  @Test
   void the_leader_stays_however_wall_clocks_are_set() {
     World world = new World(1, 3);
     world.run(Duration.ZERO, Duration.ofSeconds(30));

@@ -75,6 +75,11 @@ final class World {
     nextTakerIsDeaf = true;
   }
 
+  /** Nothing that it writes arrives any more. */
+  void cutOffTheLeader() {
+    running().getFirst().cutOff = true;
+  }
+
   /** Each wall clock is set anew, up to a day ahead or behind. */
   void setClocks() {
     replicas.forEach(one -> one.wallClockOff = random.nextInt(-86_400_000, 86_400_000));
@@ -152,6 +157,7 @@ final class World {
     private long awakeAt;
     private long wallClockOff;
     private boolean deaf;
+    private boolean cutOff;
     private boolean busy;
     private int lives;
     private boolean endAsked;
@@ -275,7 +281,7 @@ final class World {
     public CasResult compareAndSet(Optional<String> expected, Lease next) throws IOException {
       delay();
       boolean lost = storeAway || (!peaceful && random.nextInt(50) == 0);
-      if (lost && random.nextBoolean()) {
+      if (cutOff || (lost && random.nextBoolean())) {
         throw new IOException("it does not get there");
       }
       CasResult result;
