@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +168,30 @@ class ElectTest {
     start("c");
     Replica.signal(b.shell(), "KILL");
     awaitStory("c leads 4");
+  }
+
+  /** A shell with job control leaves its loops when that signal stops one of its jobs. */
+  @Test
+  void a_program_that_is_suspended_for_a_while_goes_on() throws Exception {
+    Replica a = start("a");
+    awaitStory("a leads");
+    ProcessHandle java = a.java();
+    ProcessHandle program =
+        a.shell().children().filter(child -> !child.equals(java)).findFirst().orElseThrow();
+
+    Replica.signal(program, "TSTP");
+    long before = changesOfTheLease();
+    await("the lease is renewed").atMost(SOON).until(() -> changesOfTheLease() > before + 4);
+    Replica.signal(program, "CONT");
+
+    Files.createFile(folder.resolve("end-a"));
+    assertThat(a.exit(20)).isEqualTo(Optional.of(5));
+  }
+
+  private long changesOfTheLease() throws IOException {
+    try (FileLease lease = new FileLease(folder.resolve("lease"), Instant.EPOCH)) {
+      return Long.parseLong(lease.read().orElseThrow().version());
+    }
   }
 
   @Test
