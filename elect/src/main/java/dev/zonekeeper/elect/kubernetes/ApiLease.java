@@ -33,6 +33,9 @@ public final class ApiLease implements LeaseStore {
   /** An annotation that the lease of a DNS cluster has. */
   private static final String OF_DNS = "zonekeeper.dev/in-sync";
 
+  /** Who hears nothing of the lease tries to take it, and learns by that what it has missed. */
+  private static final Duration WATCH = Duration.ofMinutes(1);
+
   private final Api api;
   private final String collection;
   private final String name;
@@ -47,7 +50,7 @@ public final class ApiLease implements LeaseStore {
     this.collection = "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
     this.name = name;
     this.timing = timing;
-    this.watched = new Watched(api, collection, name, timing.retry(), this::changed, log);
+    this.watched = new Watched(api, collection, name, WATCH, timing.retry(), this::changed, log);
     watched.start();
   }
 

@@ -11,6 +11,9 @@ import java.util.Optional;
  * lease then, and who has it gives it up first, so that there are never two.
  */
 public final class ByHand implements Nomination, AutoCloseable {
+  /** Nothing else tells that a watch leads nowhere, and nobody may lead meanwhile. */
+  private static final Duration WATCH = Duration.ofSeconds(10);
+
   private final String configMap;
   private final String key;
   private final String self;
@@ -35,7 +38,7 @@ public final class ByHand implements Nomination, AutoCloseable {
     this.key = key;
     this.self = self;
     String collection = "/api/v1/namespaces/" + namespace + "/configmaps";
-    this.watched = new Watched(api, collection, configMap, retry, onChange, log);
+    this.watched = new Watched(api, collection, configMap, WATCH, retry, onChange, log);
     watched.start();
   }
 

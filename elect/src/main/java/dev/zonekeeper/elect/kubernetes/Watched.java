@@ -11,16 +11,17 @@ import java.util.Optional;
 
 /**
  * One object, by its name: what the API server said of it last. A watch costs the server nothing
- * while nothing changes; it is begun anew every minute, since nobody is told of a connection that
- * leads nowhere.
+ * while nothing changes; it is begun anew again and again, since nobody is told of a connection
+ * that leads nowhere.
  */
 final class Watched implements Closeable {
-  private static final Duration AT_MOST = Duration.ofSeconds(60);
-  private static final Duration LATE = Duration.ofSeconds(10);
+  /** The server may be late with the end of a watch, by this part of its time. */
+  private static final int LATE = 6;
 
   private final Api api;
   private final String collection;
   private final String selector;
+  private final Duration atMost;
   private final Duration retry;
   private final Runnable onChange;
   private final Log log;
@@ -35,12 +36,21 @@ final class Watched implements Closeable {
    * Watches nothing yet.
    *
    * @param collection its path in the API
+   * @param atMost how long one watch lasts
    * @param retry how long to wait after a failure
    */
-  Watched(Api api, String collection, String name, Duration retry, Runnable onChange, Log log) {
+  Watched(
+      Api api,
+      String collection,
+      String name,
+      Duration atMost,
+      Duration retry,
+      Runnable onChange,
+      Log log) {
     this.api = api;
     this.collection = collection;
     this.selector = "fieldSelector=metadata.name%3D" + name;
+    this.atMost = atMost;
     this.retry = retry;
     this.onChange = onChange;
     this.log = log;
@@ -67,7 +77,7 @@ final class Watched implements Closeable {
 
   /** Ends a watch that should have ended by itself. */
   synchronized void tend() {
-    if (System.nanoTime() - began > AT_MOST.plus(LATE).toNanos()) {
+    if (System.nanoTime() - began > atMost.plus(atMost.dividedBy(LATE)).toNanos()) {
       endWatch();
     }
   }
@@ -105,7 +115,7 @@ final class Watched implements Closeable {
     String from = list.get("metadata").get("resourceVersion").text();
     String query =
         "?watch=true&timeoutSeconds=%d&resourceVersion=%s&%s"
-            .formatted(AT_MOST.toSeconds(), from, selector);
+            .formatted(atMost.toSeconds(), from, selector);
     try (InputStream open = opened(api.watch(collection + query));
         JsonParser events = Json.FACTORY.createParser(open)) {
       log.works();

@@ -1,0 +1,97 @@
+package dev.zonekeeper.elect.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.zonekeeper.elect.Log;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With an API server whose watches never say a word, as when its machine has gone. */
+class ByHandTest {
+  private static final String PASSWORD = "by-hand";
+  private static final Duration TWO_LEASES = Duration.ofSeconds(30);
+
+  @TempDir private Path account;
+  private HttpsServer server;
+  private volatile String chosen = "web-0";
+
+  @BeforeEach
+  void aServer() throws Exception {
+    keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=it", "-ext", "san=ip:127.0.0.1");
+    keytool("-exportcert", "-file", "ca.crt");
+    Files.writeString(account.resolve("token"), "it");
+    char[] password = PASSWORD.toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(account.resolve("keys").toFile(), password), password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 16);
+    server.setHttpsConfigurator(new HttpsConfigurator(context));
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  @AfterEach
+  void close() {
+    server.stop(0);
+  }
+
+  private void keytool(String... words) throws Exception {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin/keytool").toString());
+    command.addAll(List.of(words));
+    command.addAll(List.of("-keystore", "keys", "-storepass", PASSWORD));
+    assertThat(new ProcessBuilder(command).directory(account.toFile()).start().waitFor()).isZero();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    exchange.sendResponseHeaders(200, 0);
+    if (exchange.getRequestURI().getQuery().contains("watch")) {
+      exchange.getResponseBody().flush();
+      return;
+    }
+    try (exchange) {
+      String list = "{\"items\": [{\"data\": {\"leader\": \"" + chosen + "\"}}]}";
+      exchange.getResponseBody().write(list.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  @Test
+  void another_choice_is_heard_of_soon_though_the_watch_leads_nowhere() throws IOException {
+    Map<String, String> pod =
+        Map.of(
+            "KUBERNETES_SERVICE_HOST",
+            "127.0.0.1",
+            "KUBERNETES_SERVICE_PORT",
+            Integer.toString(server.getAddress().getPort()));
+    Log log = new Log(System.err::println, InstantSource.system());
+    Duration retry = Duration.ofMillis(100);
+    try (Api api = Api.ofPod(pod, account, TWO_LEASES);
+        ByHand byHand = new ByHand(api, "it", "web", "leader", "web-1", retry, () -> {}, log)) {
+      await().atMost(TWO_LEASES).until(() -> byHand.objection().orElse("").endsWith("names web-0"));
+
+      chosen = "web-1";
+      await().atMost(TWO_LEASES).until(() -> byHand.objection().isEmpty());
+    }
+  }
+}
