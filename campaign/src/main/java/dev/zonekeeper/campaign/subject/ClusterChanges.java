@@ -51,16 +51,18 @@ final class ClusterChanges {
 
   /** Other copies of each update than until now: as few as can be, or all. */
   Injection minInSync(RandomGenerator random) throws IOException {
-    int before = cluster.file().minInSync();
-    int next = random.nextBoolean() ? 1 : cluster.primaries().size();
+    ClusterFile file = cluster.file();
+    int before = file.minInSync();
+    int next = random.nextBoolean() ? 1 : file.primaries().size();
     cluster.edit(now -> now.withMinInSync(next));
     return new Injection(next + " copies", () -> cluster.edit(now -> now.withMinInSync(before)));
   }
 
-  /** A member that the file does not name for a while. */
+  /** A primary that the file does not name for a while; empty if it cannot do without one. */
   Optional<Injection> drop(Member member) throws IOException {
-    Optional<ClusterFile.Member> entry = cluster.file().member(member.name());
-    if (entry.isEmpty()) {
+    ClusterFile file = cluster.file();
+    Optional<ClusterFile.Member> entry = file.member(member.name());
+    if (entry.isEmpty() || file.primaries().size() <= file.minInSync()) {
       return Optional.empty();
     }
     String target = member.shown();
