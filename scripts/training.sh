@@ -62,7 +62,7 @@ train() {
   cli_arguments "$folder/noting.args" "" "$folder/agent.args"
   for _ in 1 2 3; do
     if in_training "$folder/cli.args" local up --primaries 2 --secondaries 1 \
-      --base-port $((10000 + RANDOM % 20000)); then
+      --base-port $((10000 + RANDOM % 10000)); then
       break
     fi
   done

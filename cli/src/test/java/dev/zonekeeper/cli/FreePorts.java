@@ -13,7 +13,7 @@ final class FreePorts {
 
   static int base(int count) {
     while (true) {
-      int base = ThreadLocalRandom.current().nextInt(10_000, 32_000 - count);
+      int base = ThreadLocalRandom.current().nextInt(10_000, 20_000 - count);
       if (allFree(base, count)) {
         return base;
       }

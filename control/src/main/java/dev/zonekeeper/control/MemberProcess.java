@@ -1,6 +1,7 @@
 package dev.zonekeeper.control;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The two processes of a member, found through their pid files. A pid counts only while its command
@@ -20,6 +22,9 @@ import java.util.OptionalLong;
 public final class MemberProcess {
   /** How long a member may take to end in order. */
   public static final Duration GRACE = Duration.ofSeconds(30);
+
+  /** How long a process that was killed may wait for a disk. */
+  private static final Duration LAST_WAIT = Duration.ofSeconds(30);
 
   private static final long LOG_LIMIT_BYTES = 16 << 20;
 
@@ -97,10 +102,13 @@ public final class MemberProcess {
 
   /** Sends KILL to whatever of the two still runs and waits until it is gone. */
   public void killBoth() throws IOException, OperationFailed {
-    for (OptionalLong pid : List.of(agent(), named())) {
+    for (Path pidFile : List.of(member.agentPid(), member.namedPid())) {
+      OptionalLong pid = running(pidFile);
       if (pid.isPresent()) {
         Signal.KILL.send(pid.getAsLong());
-        awaitEnd(pid, Duration.ofSeconds(10));
+        awaitEnd(pid, LAST_WAIT);
+      } else if (noted(pidFile).stream().anyMatch(MemberProcess::isEnding)) {
+        awaitEnd(noted(pidFile), LAST_WAIT);
       }
     }
   }
@@ -119,7 +127,7 @@ public final class MemberProcess {
       return true;
     }
     long deadline = System.nanoTime() + atMost.toNanos();
-    while (commandLine(pid.getAsLong()).isPresent()) {
+    while (commandLine(pid.getAsLong()).isPresent() || isEnding(pid.getAsLong())) {
       if (System.nanoTime() > deadline) {
         return false;
       }
@@ -129,19 +137,33 @@ public final class MemberProcess {
   }
 
   private OptionalLong running(Path pidFile) throws IOException {
-    String text;
+    String root = member.root().toString();
+    return noted(pidFile).stream()
+        .filter(pid -> commandLine(pid).filter(line -> line.contains(root)).isPresent())
+        .findAny();
+  }
+
+  private static OptionalLong noted(Path pidFile) throws IOException {
     try {
-      text = Files.readString(pidFile).strip();
+      String text = Files.readString(pidFile).strip();
+      return text.matches("[0-9]{1,10}")
+          ? OptionalLong.of(Long.parseLong(text))
+          : OptionalLong.empty();
     } catch (NoSuchFileException none) {
       return OptionalLong.empty();
     }
-    if (!text.matches("[0-9]{1,10}")) {
-      return OptionalLong.empty();
+  }
+
+  /**
+   * Whether its first thread has ended and another has not. One that waits for a disk does so even
+   * after KILL, and until then the process has all its ports and locks.
+   */
+  private static boolean isEnding(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+      return commandLine(pid).isEmpty() && threads.count() > 1;
+    } catch (IOException | UncheckedIOException gone) {
+      return false;
     }
-    long pid = Long.parseLong(text);
-    boolean ours =
-        commandLine(pid).filter(line -> line.contains(member.root().toString())).isPresent();
-    return ours ? OptionalLong.of(pid) : OptionalLong.empty();
   }
 
   /** The command line of a process that runs; a zombie has none. */
