@@ -455,6 +455,7 @@ final class MemberZones {
     ZonePlan before = named.plan();
     ZonePlan next = parts.plan(visible, parts.cluster().current());
     tellDesk(next, visible);
+    follow.follower().beingMade(visible.in(Stage.NEW).names());
     if (next.equals(before)) {
       shown = visible;
       return Set.of();

@@ -51,7 +51,13 @@ final class Wishes {
   /** How long members may take to get new zones. */
   private static final Duration HELD = Duration.ofSeconds(20);
 
-  private static final Duration HELD_PER_ZONE = Duration.ofMillis(10);
+  private static final Duration HELD_PER_ZONE = Duration.ofMillis(200);
+
+  /**
+   * So many zones are made in one go. At each member their first transfers take turns with those of
+   * all other zones, and other wishes wait for them.
+   */
+  private static final int MADE_AT_A_TIME = 500;
 
   /** How long other changes wait for one that comes back; then it is tried again. */
   private static final Duration BACK = Duration.ofSeconds(3);
@@ -108,6 +114,7 @@ final class Wishes {
   private int revision;
   private long term;
   private boolean areAllBack = true;
+  private boolean areMoreToMake;
 
   /** The catalog's SOA record, as it is after all changes of this member. */
   private SOARecord head;
@@ -222,6 +229,10 @@ final class Wishes {
       Set<Name> held = carryOut(file);
       expect();
       tellOf(held);
+      if (areMoreToMake) {
+        news.release();
+        return false;
+      }
       carriedOut = file.digest();
       return areAllBack;
     } catch (NotCommittedException | IOException e) {
@@ -431,9 +442,11 @@ final class Wishes {
         }
       }
     }
+    areMoreToMake = added.size() > MADE_AT_A_TIME;
     if (added.isEmpty()) {
       return;
     }
+    added = added.subList(0, Math.min(added.size(), MADE_AT_A_TIME));
     added = seeded(accepted(now, added, file, wished), file, wished);
     LOG.info("making {} zone(s)", added.size());
     added.forEach(zone -> asked.add(new Asked(zone.name(), zone.spec().id()))); // by now
@@ -611,11 +624,20 @@ final class Wishes {
 
   private void commit(Catalog now, Catalog next)
       throws NotCommittedException, IOException, InterruptedException {
-    for (Catalog.Change change : now.changesTo(next)) {
+    List<Catalog.Change> changes = now.changesTo(next);
+    for (Catalog.Change change : changes) {
       failIfOver();
+      SOARecord before = head;
       try (Commits.Applying update = desk.applyingToCatalog()) {
         head = parts.local().change(head, change.removed(), change.added());
         update.settle();
+      } catch (NotCommittedException e) {
+        if (changes.size() == 1 || head.equals(before)) {
+          throw e;
+        }
+        // Many zones keep members busy for seconds at a time. If they were taken back for
+        // that, and begun again, it would never end.
+        desk.awaitHeld(ZoneSpec.CATALOG, HELD);
       }
     }
   }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     description = "Make a cluster and start it; on one that is there, start what is down.")
 final class LocalUp implements Callable<Integer> {
   private static final Duration START = Duration.ofSeconds(90);
-  private static final Duration PER_ZONE = Duration.ofMillis(20);
+  private static final Duration PER_ZONE = Duration.ofMillis(60);
 
   private final Terminal terminal;
   @Mixin private DirOption dir;

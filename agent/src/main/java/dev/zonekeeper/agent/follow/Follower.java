@@ -50,6 +50,7 @@ public final class Follower {
   private final Map<Name, List<ChangeLog.Entry>> found = new HashMap<>();
 
   private boolean begun;
+  private volatile Set<Name> beingMade = Set.of();
 
   /**
    * Makes the follower.
@@ -105,6 +106,14 @@ public final class Follower {
       log.ifPresent(ChangeLog::endSegment);
     }
     present.forEach((zone, id) -> zones.computeIfAbsent(zone, name -> begin(name, id)));
+  }
+
+  /**
+   * Zones that no client has seen yet. named gets each when the leader tells of it: left to itself
+   * it would fetch thousands at once, and changes of all other zones would wait behind them.
+   */
+  public void beingMade(Set<Name> names) {
+    beingMade = Set.copyOf(names);
   }
 
   /** All zones that this member had when it began are there: what else was in the log is over. */
@@ -312,7 +321,8 @@ public final class Follower {
    */
   boolean waitsForLeader(Name zone) {
     FollowedZone followed = zones.get(zone);
-    return followed != null && !leader.isInSync() && followed.waitsForLeader();
+    return beingMade.contains(zone)
+        || (followed != null && !leader.isInSync() && followed.waitsForLeader());
   }
 
   /** Whether named is to wait a moment for what the leader says, rather than get each update. */
