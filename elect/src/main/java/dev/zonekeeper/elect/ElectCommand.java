@@ -80,7 +80,8 @@ final class ElectCommand {
       }
       if (given.command().isEmpty()) {
         shell.beside(
-            given.get(Option.DIR).map(dir -> Path.of(dir).toAbsolutePath().toString()),
+            given.get(Option.DIR).map(dir -> Path.of(dir).toAbsolutePath()),
+            timing.end(),
             given.get(Option.ON_LEAD),
             given.get(Option.ON_FOLLOW));
       }

@@ -46,6 +46,7 @@ final class Shell implements Hands {
    */
   private final Set<ProcessHandle> descendants = new HashSet<>();
 
+  private Optional<Path> files = Optional.empty();
   private long term;
   private Duration kill = NEVER;
   private int unheard;
@@ -69,10 +70,19 @@ final class Shell implements Hands {
     Thread.ofPlatform().daemon().name("deadline").start(this::keepTheTime);
   }
 
-  /** There is no program: files in that folder, and scripts, say who leads. */
+  /**
+   * There is no program: files in that folder, and scripts, say who leads.
+   *
+   * @param deadline for how long after a renewal the files count
+   */
   synchronized void beside(
-      Optional<String> folder, Optional<String> onLead, Optional<String> onFollow) {
+      Optional<Path> folder,
+      Duration deadline,
+      Optional<String> onLead,
+      Optional<String> onFollow) {
+    files = folder;
     folder.ifPresent(path -> order("files " + path));
+    order("deadline " + deadline.toMillis());
     onLead.ifPresent(script -> order("on-lead " + script));
     onFollow.ifPresent(script -> order("on-follow " + script));
     order("follow");
@@ -103,6 +113,7 @@ final class Shell implements Hands {
         state = new Ended(Integer.parseInt(report[1]), report[2].equals("itself"));
         program = 0;
         kill = NEVER;
+        unheard += report.length > 3 ? 1 : 0;
       }
       case "stop" -> endAsked = true;
       default -> throw new IllegalStateException("no report: " + String.join(" ", report));
@@ -150,8 +161,17 @@ final class Shell implements Hands {
     while (killProgram()) {
       wait(POLL);
     }
+    if (term != 0 && !(state instanceof Ended)) {
+      files.ifPresent(Shell::sayNothingIn);
+    }
     state = new Ended(1, false);
     onReport.run();
+  }
+
+  private static void sayNothingIn(Path folder) {
+    for (String name : List.of("ready", "role")) {
+      boolean _ = folder.resolve(name).toFile().delete();
+    }
   }
 
   /**
@@ -164,6 +184,9 @@ final class Shell implements Hands {
     }
     takeNote();
     ProcessHandle.of(program).filter(this::isOfProgram).ifPresent(ProcessHandle::destroyForcibly);
+    ProcessHandle.allProcesses()
+        .filter(this::isOfProgram)
+        .forEach(each -> each.descendants().forEach(descendants::add));
     List<ProcessHandle> remains =
         ProcessHandle.allProcesses()
             .filter(each -> isOfProgram(each) || (descendants.contains(each) && isThere(each)))

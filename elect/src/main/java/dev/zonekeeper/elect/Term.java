@@ -5,6 +5,7 @@ import dev.zonekeeper.cluster.lease.LeaseStore.Conflict;
 import dev.zonekeeper.cluster.lease.LeaseStore.Versioned;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.elect.Hands.Ended;
+import dev.zonekeeper.elect.Hands.NotYet;
 import dev.zonekeeper.elect.Hands.Running;
 import dev.zonekeeper.elect.Turn.Done;
 import dev.zonekeeper.elect.Turn.Pause;
@@ -21,10 +22,14 @@ import java.util.Optional;
 final class Term {
   private static final Duration GIVE_BACK_AGAIN = Duration.ofMillis(200);
 
+  /** More than a script may take that says who leads. */
+  private static final Duration TO_BEGIN = Duration.ofSeconds(15);
+
   private final Surroundings around;
   private final Timing timing;
   private final Log log;
   private final long number;
+  private final Duration began;
 
   /** The lease as this replica wrote it last, by the version that it has now. */
   private Versioned lease;
@@ -41,6 +46,7 @@ final class Term {
   private volatile Optional<String> ending = Optional.empty();
 
   private boolean announced;
+  private boolean didNotBegin;
   private int triesToGiveBack = 2;
   private volatile boolean over;
 
@@ -58,6 +64,7 @@ final class Term {
     this.timing = around.timing();
     this.log = around.log();
     this.number = lease.lease().epoch();
+    this.began = around.uptime().now();
     this.lookedInto = Optional.of(lease);
     renewed(lease, sent);
   }
@@ -113,6 +120,11 @@ final class Term {
     }
     if (!isValid()) {
       return Optional.of("it could not renew the lease for " + Timing.seconds(timing.end()));
+    }
+    if (around.hands().state() instanceof NotYet
+        && around.uptime().now().minus(began).compareTo(TO_BEGIN) > 0) {
+      didNotBegin = true;
+      return Optional.of("it has not begun within " + Timing.seconds(TO_BEGIN));
     }
     return around.nomination().objection();
   }
@@ -206,6 +218,9 @@ final class Term {
     over = lost || isGivenBack();
     if (!over) {
       return new Pause(GIVE_BACK_AGAIN);
+    }
+    if (didNotBegin) {
+      return new Done(1);
     }
     return ended.byItself() || around.hands().endAsked() ? new Done(ended.code()) : Turn.AGAIN_SOON;
   }

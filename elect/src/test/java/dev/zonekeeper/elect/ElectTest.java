@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real processes with a lease in a file. Their program holds a lock while it runs, as does a child
@@ -426,6 +428,59 @@ class ElectTest {
     Replica.signal(a.java(), "CONT");
 
     await().atMost(SOON).until(() -> Files.exists(files.resolve("ready")));
+  }
+
+  /** As one that asks at the terminal. */
+  @Test
+  void a_replica_whose_script_stands_still_ends() throws Exception {
+    Replica a = start("a", "--dir", folder.toString(), "--on-lead", "kill -STOP 0");
+
+    assertThat(a.exit(SOON.toSeconds())).as(a::output).contains(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ABRT", "KILL"})
+  void no_file_says_that_it_leads_when_what_writes_them_has_ended(String signal) throws Exception {
+    Path files = Files.createDirectory(folder.resolve("files"));
+    Replica a = start("a", "--dir", files.toString());
+    await().atMost(SOON).until(() -> Files.exists(files.resolve("ready")));
+
+    Replica.signal(a.shell(), signal);
+
+    await().atMost(SOON).untilAsserted(() -> assertThat(files).isEmptyDirectory());
+  }
+
+  @Test
+  void a_leader_that_cannot_say_so_any_more_ends() throws Exception {
+    Path files = Files.createDirectory(folder.resolve("files"));
+    Replica a = start("a", "--dir", files.toString());
+    await().atMost(SOON).until(() -> Files.exists(files.resolve("ready")));
+
+    Files.move(files, folder.resolve("elsewhere"));
+
+    assertThat(a.exit(SOON.toSeconds())).as(a::output).contains(1);
+  }
+
+  @Test
+  void the_file_ready_is_as_old_as_the_renewal_and_not_as_the_answer_to_it() throws Exception {
+    Files.writeString(
+        folder.resolve("@orders"),
+        """
+        hear() { while read -r word _; do [ "$word" != "$1" ] || return 0; done; exit 1; }
+        exec >&3
+        end=$((($(cut -d. -f1 /proc/uptime) + 1000) * 1000))
+        echo "files $PWD"
+        echo "deadline 5000000"
+        echo "lead 2 $end $end"
+        hear running
+        cp -p ready seen
+        """);
+    String script = Path.of("../scripts/elect").toAbsolutePath().normalize().toString();
+    Process shell = new ProcessBuilder(script, "bash", "orders").directory(folder.toFile()).start();
+
+    assertThat(shell.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(Files.getLastModifiedTime(folder.resolve("seen")).toInstant())
+        .isBefore(Instant.now().minusSeconds(3_900));
   }
 
   @Test
