@@ -29,7 +29,7 @@ final class Glance {
     int opcode = Wire.opcode(message);
     boolean response = Wire.isResponse(message);
     Glance glance = new Glance();
-    if (!glance.question(message, response) || !glance.records(message, opcode)) {
+    if (!glance.question(message, response) || !glance.records(message, opcode, response)) {
       return new Peek.Malformed(id, opcode, response);
     }
     return new Peek.Readable(
@@ -61,14 +61,14 @@ final class Glance {
     return name != null;
   }
 
-  private boolean records(byte[] message, int opcode) {
+  private boolean records(byte[] message, int opcode, boolean response) {
     rcode = Wire.rcode(message);
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       boolean wellPlaced =
           switch (cursor.type()) {
             case Type.OPT -> opt(cursor);
-            case Type.TSIG -> tsig(cursor);
+            case Type.TSIG -> tsig(cursor) && (response || TsigRr.isOfARequest(message, cursor));
             case Type.SOA -> {
               touchesSoa |= opcode == Opcode.UPDATE && cursor.section() == RecordCursor.AUTHORITY;
               yield true;

@@ -68,9 +68,12 @@ public final class JoinedUpdate {
     return message;
   }
 
-  /** Whether an answer of named to any UPDATE says that it has been applied. */
+  /**
+   * Whether an answer of named to any UPDATE says that it has been applied. The header alone does
+   * not tell: BADVERS has the four bits of NOERROR (RFC 6891 section 6.1.3).
+   */
   public static boolean isApplied(byte[] answer) {
-    return Wire.rcode(answer) == Rcode.NOERROR;
+    return Peek.of(answer) instanceof Peek.Readable read && read.rcode() == Rcode.NOERROR;
   }
 
   /** What named's answer to it says. */

@@ -48,6 +48,15 @@ record TsigRr(
     return Optional.empty();
   }
 
+  /**
+   * Whether it has neither a TTL nor an error, as that of a request must (RFC 8945 section 4.2).
+   * {@code named} takes the one for good and gives the other no proper answer.
+   */
+  static boolean isOfARequest(byte[] message, RecordCursor record) {
+    TsigRr tsig = read(message, record);
+    return record.ttl() == 0 && (tsig == null || tsig.error == 0);
+  }
+
   private static TsigRr read(byte[] message, RecordCursor cursor) {
     Name key = cursor.owner();
     Name algorithm = Wire.name(message, cursor.dataAt());

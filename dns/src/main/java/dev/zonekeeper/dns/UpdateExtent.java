@@ -15,7 +15,7 @@ import org.xbill.DNS.Type;
  * How many records {@code named} takes out of a zone and puts into it for an UPDATE (RFC 2136
  * section 3.4.2). That may be many more than the message has: one of its records deletes an RRset,
  * or all of a name; and one that comes with another TTL, or with its owner in other letters, has
- * all of its RRset written anew.
+ * all of its RRset written anew; and the DS records of a name go with its last NS record.
  */
 public final class UpdateExtent {
   /** {@code max-records-per-type} of BIND, since 9.18.28. */
@@ -39,6 +39,9 @@ public final class UpdateExtent {
         Node node = nodes.computeIfAbsent(owner, name -> new Node(others));
         if (change.type() != Type.ANY) {
           node.rrsets.computeIfAbsent(change.type(), type -> new Rrset(ofType));
+        }
+        if (endsDelegation(change)) {
+          node.rrsets.computeIfAbsent(Type.DS, type -> new Rrset(ofType));
         }
       }
     }
@@ -117,8 +120,15 @@ public final class UpdateExtent {
               case DClass.NONE -> 1;
               default -> node.add(change.type(), form(change));
             });
+        if (endsDelegation(change)) {
+          changed.accept(owner, node.rrsets.get(Type.DS).clear());
+        }
       }
     }
+  }
+
+  private static boolean endsDelegation(RecordCursor change) {
+    return change.type() == Type.NS && change.dclass() != DClass.IN;
   }
 
   /** What all records of an RRset have in common. */

@@ -7,7 +7,9 @@ import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -46,6 +48,19 @@ class UpdateExtentTest {
     update.add(address(HOST, 60, 8));
 
     assertThat(records()).isEqualTo(3);
+  }
+
+  @Test
+  void the_ds_records_of_a_name_go_with_its_name_server() {
+    NSRecord server = new NSRecord(HOST, DClass.IN, 60, name("ns"));
+    has(server);
+    for (int tag = 0; tag < 3; tag++) {
+      has(new DSRecord(HOST, DClass.IN, 60, tag, 13, 2, new byte[32]));
+    }
+
+    update.delete(server);
+
+    assertThat(records()).isEqualTo(4);
   }
 
   /** All others are taken out, and put in again. */

@@ -44,6 +44,7 @@ public final class Batches implements Updates {
   private final Exchanger named;
   private final Exchanger strangers;
   private final Commits commits;
+  private final LargeChanges largeChanges;
   private final Judge judge;
   private final Supplier<KeyRing> keys;
   private final Clock clock;
@@ -82,11 +83,12 @@ public final class Batches implements Updates {
     this.named = named;
     this.strangers = strangers;
     this.commits = commits;
+    this.largeChanges = new LargeChanges(zones, hasRights, new Replies(keys, clock), onTooLarge);
     this.judge =
         new Judge(
             this::toNamed,
             new SoaUpdates(this::toNamed, zones, clock),
-            new LargeChanges(zones, hasRights, new Replies(keys, clock), onTooLarge),
+            largeChanges,
             refusals,
             clock,
             onJudged);
@@ -121,6 +123,13 @@ public final class Batches implements Updates {
           InterruptedException {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
+    }
+    Optional<byte[]> refusal =
+        seen.tsigKey()
+            .flatMap(keys.get()::find)
+            .flatMap(_ -> largeChanges.refusalOfStranger(message));
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
       byte[] answer = batch.send(() -> asStranger(message, timeout));

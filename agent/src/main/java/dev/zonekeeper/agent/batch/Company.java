@@ -5,6 +5,7 @@ import dev.zonekeeper.dns.JoinedUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedCollection;
+import org.xbill.DNS.Name;
 
 /**
  * Decides which of the updates that wait under one key go to {@code named} together. What comes of
@@ -24,10 +25,10 @@ final class Company {
   private static final int MOST = 500;
 
   /**
-   * Of those that wait longer than the rest, as many are looked at as have so many names together:
-   * to compare those of large updates takes long.
+   * Of those that wait longer than the rest, as many are looked at as have names with so many
+   * labels below the zone together: each takes time to compare, and memory.
    */
-  private static final int NAMES_LOOKED_AT = 4 * MOST;
+  private static final int LABELS_LOOKED_AT = 8 * MOST;
 
   /** How likely one of a batch is refused, at most: the sum over all. */
   private static final double RISK = 0.5;
@@ -58,10 +59,10 @@ final class Company {
     }
     Company company = new Company(refusals);
     NamesBefore before = new NamesBefore(first.zone());
-    int names = 0;
+    int labels = 0;
     for (Waiting next : line) {
-      names += 1 + next.update().names().size();
-      if (company.members.size() >= company.most || names > NAMES_LOOKED_AT) {
+      labels += labels(next.update());
+      if (company.members.size() >= company.most || labels > LABELS_LOOKED_AT) {
         break;
       }
       if (before.areApartFrom(next.update().names())) {
@@ -70,6 +71,14 @@ final class Company {
       before.add(next.update().names());
     }
     return company.members.isEmpty() ? List.of(line.getFirst()) : company.members;
+  }
+
+  private static int labels(ClientUpdate update) {
+    int labels = 1;
+    for (Name name : update.names()) {
+      labels += Math.max(1, name.labels() - update.zone().labels());
+    }
+    return labels;
   }
 
   /** Whether it can have no company, or would spoil it. */

@@ -54,6 +54,9 @@ final class LargeChanges {
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(MOST));
 
+  private static final ExtendedError NEEDS_A_KEY =
+      new ExtendedError(ExtendedError.PROHIBITED, "it is no update that a key has signed");
+
   /**
    * So many times as long as it took all of a zone is not looked at again: whoever has such updates
    * keeps a processor busy with it.
@@ -118,6 +121,19 @@ final class LargeChanges {
     }
     onRefused.accept(update.zone());
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
+  }
+
+  /**
+   * The same for what names a key and is not signed as it should be. That is not named's to judge
+   * if it is large: a moment later it may take for good a time that is not yet.
+   */
+  Optional<byte[]> refusalOfStranger(byte[] update) {
+    return UpdateExtent.most(update) > MOST || TypesAtNames.mayBeTooMany(update)
+        ? Optional.of(
+            replies
+                .toStranger(update, NEEDS_A_KEY)
+                .orElseGet(() -> replies.error(update, Rcode.REFUSED, NEEDS_A_KEY)))
+        : Optional.empty();
   }
 
   /** If not, named has the answer to that. */

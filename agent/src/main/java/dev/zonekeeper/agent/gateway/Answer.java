@@ -1,7 +1,7 @@
 package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.ExtendedError;
-import org.xbill.DNS.Rcode;
+import dev.zonekeeper.dns.JoinedUpdate;
 
 /** What comes back for a message of a client. */
 sealed interface Answer {
@@ -31,7 +31,7 @@ sealed interface Answer {
 
     /** Whether named says that it is done. */
     boolean isNoError() {
-      return (bytes[3] & 0xF) == Rcode.NOERROR;
+      return JoinedUpdate.isApplied(bytes);
     }
   }
 

@@ -5,4 +5,19 @@ interface Crowd {
   int inFlight();
 
   int waiting();
+
+  /** Those that have to pass one and then the other. */
+  static Crowd inTwoSteps(Crowd first, Crowd second) {
+    return new Crowd() {
+      @Override
+      public int inFlight() {
+        return second.inFlight();
+      }
+
+      @Override
+      public int waiting() {
+        return first.waiting() + second.waiting();
+      }
+    };
+  }
 }

@@ -315,14 +315,14 @@ public final class Gateway {
     }
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
     if (key.isEmpty()) {
-      return Optional.of(updates.take(message, update.name(), origin, _ -> {}));
+      return Optional.of(updates.take(message, update, origin, _ -> {}));
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
     return switch (retransmissions.arrived(key.get(), update.tsigKey(), names, leader)) {
       case Retransmissions.First first -> {
         try {
-          Answer answer = updates.take(message, update.name(), origin, first::asks);
+          Answer answer = updates.take(message, update, origin, first::asks);
           if (mayHaveChanged(answer)) {
             first.answered(answer, UpdatedNames.digestsOfChanged(message));
           } else if (keyOf(message, update).isPresent()) {

@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param forwardTimeout how long the leader's agent may take to answer what was forwarded: its
  *     queue, its named and the commit
  * @param transferIdle how long named, or the leader, may take for each message of a transfer
- * @param updatesInFlight updates of a zone on their way to named and back at a time, to become one
- *     there if they can; a third more of all zones together
+ * @param updatesInFlight updates of a key in a zone on their way to named and back at a time, to
+ *     become one there if they can; a sixth more of the zone, a third more of all zones together
  * @param queriesInFlight queries at named at a time
  * @param transfersInFlight zone transfers of one key at a time; a third more of all together
  * @param queue how many messages may wait for each of these three

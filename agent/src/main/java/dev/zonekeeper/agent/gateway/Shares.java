@@ -20,6 +20,7 @@ final class Shares<K> implements Crowd {
   private static final int BYTES_PART = 16;
 
   private final int ofOne;
+  private final int ofAll;
   private final int waitingOfOne;
   private final long bytesOfOne;
   private final Admission all;
@@ -61,7 +62,7 @@ final class Shares<K> implements Crowd {
     /** Whether others wait for a place, and whose this is has more than its part of them. */
     boolean isInTheWay() {
       synchronized (Shares.this) {
-        return all.waiting() > 0 && share.admission.inFlight() * shares.size() > ofAll();
+        return all.waiting() > 0 && share.admission.inFlight() * shares.size() > Shares.this.ofAll;
       }
     }
 
@@ -85,15 +86,17 @@ final class Shares<K> implements Crowd {
    * @param waitingBytes how many bytes these may have
    */
   Shares(int ofOne, int waitingOfOne, int waiting, long waitingBytes) {
-    this.ofOne = ofOne;
-    this.waitingOfOne = Math.min(waiting, waitingOfOne);
-    this.bytesOfOne = waitingBytes / BYTES_PART;
-    this.all = new Admission(ofAll(), waiting, waitingBytes);
-    this.mostArriving = ofOne + waiting;
+    this(ofOne, ofOne * FOR_ALL / FOR_ONE, waitingOfOne, waiting, waitingBytes);
   }
 
-  private int ofAll() {
-    return ofOne * FOR_ALL / FOR_ONE;
+  /** The same with another number of all that are let through at a time. */
+  Shares(int ofOne, int ofAll, int waitingOfOne, int waiting, long waitingBytes) {
+    this.ofOne = ofOne;
+    this.ofAll = ofAll;
+    this.waitingOfOne = Math.min(waiting, waitingOfOne);
+    this.bytesOfOne = waitingBytes / BYTES_PART;
+    this.all = new Admission(ofAll, waiting, waitingBytes);
+    this.mostArriving = ofOne + waiting;
   }
 
   /** Waits for a place. */

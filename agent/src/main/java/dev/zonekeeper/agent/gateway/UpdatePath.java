@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.agent.gateway.LeaderRoute.Origin;
 import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
@@ -12,7 +13,10 @@ import org.xbill.DNS.Name;
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
 
-  /** Of one zone; the server has places for more than twice as many messages. */
+  /**
+   * Of one key in a zone, and of a zone; the server has places for more than twice as many
+   * messages.
+   */
   private static final int MOST_WAITING = 5_000;
 
   private final LeaderRoute route;
@@ -20,7 +24,17 @@ final class UpdatePath {
   private final Updates updates;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
+
+  /** A zone has more places than one key can take, and all have more than one zone. */
+  private final Shares<Writer> ofKeys;
+
   private final Shares<Name> places;
+
+  /** Metrics do not keep alive what they watch. */
+  private final Crowd crowd;
+
+  /** By the name of the key alone: what is not signed with it gives its place back at once. */
+  private record Writer(Name zone, Optional<Name> key) {}
 
   UpdatePath(
       LeaderRoute route,
@@ -33,10 +47,13 @@ final class UpdatePath {
     this.updates = updates;
     this.settings = settings;
     this.counters = counters;
-    this.places =
-        new Shares<>(
-            settings.updatesInFlight(), MOST_WAITING, settings.queue(), settings.queueBytes());
-    counters.watch(places, GatewayCounters.Kind.UPDATE);
+    int most = settings.updatesInFlight();
+    int waiting = settings.queue();
+    long bytes = settings.queueBytes();
+    this.ofKeys = new Shares<>(most, 2 * most, MOST_WAITING, waiting, bytes);
+    this.places = new Shares<>(most * 7 / 6, most * 4 / 3, MOST_WAITING, waiting, bytes);
+    this.crowd = Crowd.inTwoSteps(ofKeys, places);
+    counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
   /**
@@ -44,7 +61,7 @@ final class UpdatePath {
    *
    * @param asked told which leader gets it; the last one has given the answer
    */
-  Answer take(byte[] message, Name zone, Origin origin, Consumer<Leadership.View> asked)
+  Answer take(byte[] message, Peek.Readable update, Origin origin, Consumer<Leadership.View> asked)
       throws InterruptedException {
     return route.take(
         origin,
@@ -52,7 +69,7 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(message, zone, view);
+            return apply(message, new Writer(update.name(), update.tsigKey()), view);
           }
 
           @Override
@@ -64,23 +81,28 @@ final class UpdatePath {
         });
   }
 
-  private Answer apply(byte[] message, Name zone, Leadership.Here view)
+  private Answer apply(byte[] message, Writer writer, Leadership.Here view)
       throws NotSentException, InterruptedException {
+    Name zone = writer.zone();
     Updates.Progress watch = counters.stations().start();
     try {
       commits.awaitMembers(zone);
-      try (var place = places.enter(zone, 1, message.length, settings.namedTimeout())) {
+      try (var ofKey = ofKeys.enter(writer, 1, message.length, settings.namedTimeout());
+          var place = places.enter(zone, 1, message.length, settings.namedTimeout())) {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {
                 place.leave();
+                ofKey.leave();
               }
               watch.passed(station, nanoTime);
             };
         return new Answer.Relayed(updates.commit(message, settings.namedTimeout(), progress));
       }
     } catch (Admission.QueueFullException e) {
-      counters.limits().reached(AtLimit.Limit.UPDATES, () -> "zone " + places.greediest(zone));
+      counters
+          .limits()
+          .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofKeys.greediest(writer).zone());
       return Answer.notTaken(e.getMessage());
     } catch (NotCommittedException e) {
       if (route.changedSince(view)) {

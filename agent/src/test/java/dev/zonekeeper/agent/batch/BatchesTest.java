@@ -28,6 +28,7 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
@@ -112,6 +113,50 @@ class BatchesTest {
     batches.commit(Updates.signed(update), LONG, UNSEEN);
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
+  }
+
+  /** BADVERS has the four bits of NOERROR, and named says it before it asks for any rights. */
+  @Test
+  void an_soa_record_that_named_has_not_looked_at_is_not_set() throws Exception {
+    named =
+        (message, timeout) -> {
+          Message answer = unsigned(message, Rcode.NOERROR);
+          answer.addRecord(new OPTRecord(1232, Rcode.BADVERS >> 4, 0), Section.ADDITIONAL);
+          answer.setTSIG(Updates.KEY.tsig(), Rcode.NOERROR, read(message).getTSIG());
+          return answer.toWire(65_535);
+        };
+
+    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
+
+    assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns1", 65_540));
+  }
+
+  @Test
+  void what_may_be_too_large_does_not_reach_named_with_a_signature_that_is_not_good()
+      throws Exception {
+    byte[] update = Updates.deleting("a", "b");
+    update[update.length - 7]++;
+
+    assertThat(read(batches.commit(update, LONG, UNSEEN)).getRcode()).isEqualTo(Rcode.NOTAUTH);
+    assertThat(sent).isEmpty();
+  }
+
+  /** To compare them would take the memory of a name for each label. */
+  @Test
+  void updates_with_very_many_labels_are_not_one_to_named() throws Exception {
+    List<byte[]> updates = new ArrayList<>(List.of(Updates.adding("first")));
+    for (String last : List.of("x", "y")) {
+      updates.add(
+          Updates.adding(
+              IntStream.range(0, 40)
+                  .mapToObj(i -> "a.".repeat(110) + last + i)
+                  .toArray(String[]::new)));
+    }
+
+    for (FutureTask<byte[]> answer : atOnce(updates)) {
+      assertThat(read(answer.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    }
+    assertThat(sent).hasSize(3);
   }
 
   /** Proxies do that (RFC 8945 section 4.2). */

@@ -14,9 +14,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** What nobody should send and somebody does. */
@@ -41,6 +44,18 @@ class GatewayBadInputTest {
     assertThat(rcode(answer)).isEqualTo(Rcode.FORMERR);
     assertThat(leader.named.received()).isEmpty();
     assertThat(leader.count("zonekeeper_gateway_messages", "kind", "malformed")).isEqualTo(1);
+  }
+
+  /** RFC 8945 section 4.2. named would take the first for good, and say NOERROR to the second. */
+  @ParameterizedTest
+  @CsvSource({"1, 0", "0, 16"})
+  void aSignatureWithATtlOrAnErrorIsFormerr(int ttl, int error) throws Exception {
+    Member leader = scene.leader(patient());
+    Message update = Wire.update(7);
+    update.addRecord(Wire.signature("key.", ttl, error), Section.ADDITIONAL);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.FORMERR);
+    assertThat(leader.named.received()).isEmpty();
   }
 
   @Test

@@ -16,6 +16,9 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
 
 /** Very many clients at once. */
 @Timeout(120)
@@ -69,6 +72,38 @@ class GatewayCrowdTest {
     }
     assertThat(leader.named.received()).hasSize(CLIENTS);
     assertThat(leader.named.mostWorking()).isLessThanOrEqualTo(AT_NAMED);
+  }
+
+  @Test
+  void oneKeyDoesNotTakeAllPlacesOfAZone() throws Exception {
+    int ofAKey = 6;
+    CountDownLatch over = new CountDownLatch(1);
+    Member leader = scene.leader(patient().withBounds(ofAKey, CLIENTS));
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getHeader().getID() > 0) {
+        over.await();
+      }
+      exchange.answer(Wire.noError(message));
+    });
+    Client greedy = scene.tcp(leader);
+    for (int id = 1; id <= 2 * ofAKey; id++) {
+      greedy.send(signed(id, "greedy."));
+    }
+    await()
+        .until(() ->
+            leader.clients.messagesInFlight() == 2 * ofAKey && leader.named.working() == ofAKey);
+
+    try {
+      assertThat(Wire.rcode(scene.tcp(leader).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
+    } finally {
+      over.countDown();
+    }
+  }
+
+  private static byte[] signed(int id, String key) {
+    Message update = Wire.update(id);
+    update.addRecord(Wire.signature(key, 0, 0), Section.ADDITIONAL);
+    return update.toWire();
   }
 
   private static DatagramChannel client(InetSocketAddress server, int id, Selector selector)

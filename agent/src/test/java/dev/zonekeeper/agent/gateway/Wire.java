@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -17,6 +19,8 @@ import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 
 /** Messages for tests. */
@@ -103,5 +107,20 @@ final class Wire {
         .map(option -> ((ExtendedErrorCodeOption) option).getText())
         .findFirst()
         .orElse("");
+  }
+
+  /** One that names a key, and proves nothing. */
+  static TSIGRecord signature(String key, int ttl, int error) {
+    return new TSIGRecord(
+        Name.fromConstantString(key),
+        DClass.ANY,
+        ttl,
+        TSIG.HMAC_SHA256,
+        Instant.EPOCH,
+        Duration.ZERO,
+        new byte[32],
+        0,
+        error,
+        null);
   }
 }
