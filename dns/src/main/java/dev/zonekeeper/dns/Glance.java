@@ -75,7 +75,9 @@ final class Glance {
             }
             default -> true;
           };
-      if (!wellPlaced || (opcode == Opcode.UPDATE && isExcessive(cursor))) {
+      boolean isOdd =
+          opcode == Opcode.UPDATE && (isExcessive(cursor) || !Wire.isName(message, cursor.start()));
+      if (!wellPlaced || isOdd) {
         return false;
       }
     }

@@ -73,6 +73,12 @@ public final class Replies {
     };
   }
 
+  /** Whether nothing is wrong with the signature of a request but its time (BADTIME). */
+  public boolean isUntimely(byte[] request) {
+    return Authentication.of(request, keys.get(), clock) instanceof Authentication.Wrong wrong
+        && wrong.error() == TsigError.BADTIME;
+  }
+
   /** Whether a request is from somebody who has one of our keys. */
   public boolean isFromClient(byte[] request) {
     return Authentication.of(request, keys.get(), clock) instanceof Authentication.Genuine;

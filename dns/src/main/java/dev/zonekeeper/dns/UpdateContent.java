@@ -129,7 +129,7 @@ record UpdateContent(
       }
       owner(cursor.ownerOctets(), sink);
       sink.u16(cursor.type()).u16(cursor.dclass()).u32(cursor.ttl()).u16(data.length).bytes(data);
-      return true;
+      return sink.size() <= JoinedUpdate.LARGEST; // without pointers it may be thirty times as much
     }
 
     /** Ends in a pointer to the zone's name if it has that in the same case, as MessageWriter. */

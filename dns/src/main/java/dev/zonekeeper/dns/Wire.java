@@ -119,6 +119,11 @@ final class Wire {
     return flat;
   }
 
+  /** Whether a name begins at {@code at}, with all that its pointers lead to. */
+  static boolean isName(byte[] bytes, int at) {
+    return flatten(bytes, at, null) >= 0;
+  }
+
   /**
    * Follows a name to its end.
    *
@@ -129,18 +134,20 @@ final class Wire {
     int size = 0;
     int here = at;
     int start = at;
+    int end = bytes.length; // what a pointer leads to ends before it
     int jumps = 0;
-    while (here < bytes.length) {
+    while (here < end) {
       int length = u8(bytes, here);
       if (length >= 0xC0) {
-        if (here + 2 > bytes.length || !pointsBack(bytes, here, start) || ++jumps > MAX_JUMPS) {
+        if (here + 2 > end || !pointsBack(bytes, here, start) || ++jumps > MAX_JUMPS) {
           return -1;
         }
+        end = here;
         here = u16(bytes, here) & 0x3FFF;
         start = here;
         continue;
       }
-      if (length > 63 || here + 1 + length > bytes.length || size + 1 + length > MAX_NAME) {
+      if (length > 63 || here + 1 + length > end || size + 1 + length > MAX_NAME) {
         return -1;
       }
       if (flat != null) {

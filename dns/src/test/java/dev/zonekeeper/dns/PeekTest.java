@@ -212,6 +212,18 @@ class PeekTest {
     assertThat(Peek.of(intoTheHeader)).isInstanceOf(Peek.Malformed.class);
   }
 
+  /** named does not read that either. */
+  @Test
+  void a_pointer_to_a_name_that_runs_on_over_the_pointer_is_malformed() {
+    ByteSink sink = new ByteSink(100).bytes(new Update(Samples.ZONE).toWire());
+    sink.u16(0xC000 | 12).u16(Type.TXT).u16(DClass.IN).u32(0).u16(2).u16(0x0102);
+    sink.u16(0xC000 | sink.size() - 1).u16(Type.TXT).u16(DClass.ANY).u32(0).u16(0);
+    byte[] update = sink.toBytes();
+    update[9] = 2;
+
+    assertThat(Peek.of(update)).isInstanceOf(Peek.Malformed.class);
+  }
+
   @Test
   void a_name_of_pointers_to_pointers_is_given_up_soon() {
     ByteSink sink = new ByteSink(16_000).bytes(query());

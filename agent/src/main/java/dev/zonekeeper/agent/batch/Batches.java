@@ -124,10 +124,7 @@ public final class Batches implements Updates {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
-    Optional<byte[]> refusal =
-        seen.tsigKey()
-            .flatMap(keys.get()::find)
-            .flatMap(_ -> largeChanges.refusalOfStranger(message));
+    Optional<byte[]> refusal = largeChanges.refusalOfStranger(message);
     if (refusal.isPresent()) {
       return refusal.get();
     }

@@ -54,8 +54,8 @@ final class LargeChanges {
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(MOST));
 
-  private static final ExtendedError NEEDS_A_KEY =
-      new ExtendedError(ExtendedError.PROHIBITED, "it is no update that a key has signed");
+  private static final ExtendedError UNTIMELY =
+      new ExtendedError(ExtendedError.PROHIBITED, "it was signed at another time");
 
   /**
    * So many times as long as it took all of a zone is not looked at again: whoever has such updates
@@ -124,15 +124,13 @@ final class LargeChanges {
   }
 
   /**
-   * The same for what names a key and is not signed as it should be. That is not named's to judge
-   * if it is large: a moment later it may take for good a time that is not yet.
+   * The same for what is not signed as it should be. named refuses that at once, unless only the
+   * time is wrong: a moment later it may take for good a time that is not yet.
    */
   Optional<byte[]> refusalOfStranger(byte[] update) {
-    return UpdateExtent.most(update) > MOST || TypesAtNames.mayBeTooMany(update)
-        ? Optional.of(
-            replies
-                .toStranger(update, NEEDS_A_KEY)
-                .orElseGet(() -> replies.error(update, Rcode.REFUSED, NEEDS_A_KEY)))
+    return replies.isUntimely(update)
+            && (UpdateExtent.most(update) > MOST || TypesAtNames.mayBeTooMany(update))
+        ? Optional.of(replies.error(update, Rcode.NOTAUTH, UNTIMELY))
         : Optional.empty();
   }
 

@@ -43,10 +43,11 @@ final class SoaUpdates {
     SoaUpdate ours = SoaUpdate.of(update, before.map(SoaUpdates::next).orElse(0L), clock);
     byte[] answer = named.exchange(ours.message(), timeout);
     try {
+      byte[] toClient = ours.answer(answer); // first: it has to be named's, for the client's key
       if (JoinedUpdate.isApplied(answer)) {
         seeToIt(ours.record());
       }
-      return ours.answer(answer);
+      return toClient;
     } catch (IOException e) {
       throw new OutcomeUnknownException(e.getMessage(), e);
     }

@@ -324,7 +324,9 @@ public final class Gateway {
         try {
           Answer answer = updates.take(message, update, origin, first::asks);
           if (mayHaveChanged(answer)) {
-            first.answered(answer, UpdatedNames.digestsOfChanged(message));
+            // named says NOERROR to anybody who deletes what is not there.
+            boolean isSigned = update.tsigKey().isPresent();
+            first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(message) : NONE);
           } else if (keyOf(message, update).isPresent()) {
             first.answered(answer, NONE);
           } else {

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -32,6 +33,7 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
 
@@ -132,13 +134,28 @@ class BatchesTest {
   }
 
   @Test
-  void what_may_be_too_large_does_not_reach_named_with_a_signature_that_is_not_good()
-      throws Exception {
-    byte[] update = Updates.deleting("a", "b");
-    update[update.length - 7]++;
+  void what_may_be_too_large_does_not_reach_named_before_its_time() throws Exception {
+    Update early = new Update(NamedFixture.ZONE);
+    early.delete(Updates.name("a"));
+    early.delete(Updates.name("b"));
+    Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofHours(1));
+    SecretKeySpec secret = new SecretKeySpec(Updates.KEY.secret(), "HmacSHA256");
+    early.setTSIG(new TSIG(TSIG.HMAC_SHA256, Updates.KEY.name(), secret, ahead));
+    byte[] update = early.toWire(65_535);
 
     assertThat(read(batches.commit(update, LONG, UNSEEN)).getRcode()).isEqualTo(Rcode.NOTAUTH);
     assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void an_update_that_is_far_larger_without_its_pointers_is_not_kept_so() {
+    Update update = new Update(NamedFixture.ZONE);
+    Name owner = Updates.name(("a".repeat(60) + ".").repeat(3) + "a");
+    for (int i = 0; i < 3_000; i++) {
+      update.add(new TXTRecord(owner, DClass.IN, 60, "" + i));
+    }
+
+    assertThat(Updates.read(Updates.signed(update)).size()).isLessThan(65_535);
   }
 
   /** To compare them would take the memory of a name for each label. */

@@ -438,6 +438,19 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void whoHasNoKeyDoesNotMakeACopyOutdated() throws Exception {
+    Client client = scene.udp(scene.leader(patient()));
+    byte[] first = signed(update(7));
+    Message second = update(8);
+    second.addRecord(Wire.address("host7"), Section.AUTHORITY);
+
+    client.ask(first);
+    client.ask(second.toWire());
+
+    assertThat(rcode(client.ask(first))).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
   void aCopyThatComesAfterItsNamesHaveChangedIsNotAppliedOnceMore() throws Exception {
     Member leader = scene.leader(patient());
     Client client = scene.udp(leader);
