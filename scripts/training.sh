@@ -18,6 +18,7 @@ arguments() {
   for jar in "${jars[@]}"; do classpath="$classpath${classpath:+:}$jar"; done
   printf '%s\n' -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:-UsePerfData \
     -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning,aot=off,cds=off:stderr \
+    -Dsun.net.httpserver.{maxReqTime=5,maxRspTime=10,maxReqHeaderSize=8192} -Djdk.httpserver.maxConnections=500 \
     --enable-native-access=ALL-UNNAMED "$@" \
     ${aot:+"$(quoted "$aot")"} -cp "$(quoted "$classpath")" "dev.zonekeeper.$main" >"$file.new"
   mv "$file.new" "$file"
@@ -27,7 +28,6 @@ arguments() {
 # compiler would take a minute of a processor for that, with slower code meanwhile, and gain a tenth or two at last.
 agent_arguments() {
   arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms48m -Xss512k -XX:+ExitOnOutOfMemoryError \
-    -Dsun.net.httpserver.maxReqTime=5 -Dsun.net.httpserver.maxRspTime=10 -Djdk.httpserver.maxConnections=500 \
     ${agent_options[@]+"${agent_options[@]}"} "${@:3}"
 }
 
@@ -41,8 +41,7 @@ elect_arguments() {
   local jars=("$dist"/lib/zonekeeper-{elect,cluster,core}-*.jar "$dist"/lib/jackson-core-*.jar)
   arguments "$1" elect.Main "$2" -Xms5m -Xmx32m -Xmn1m -XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10 -Xss256k -XX:+ExitOnOutOfMemoryError \
     -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=20 -XX:ReservedCodeCacheSize=8m -XX:TrimNativeHeapInterval=10000 \
-    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
-    -Dsun.net.httpserver.maxReqTime=5 -Dsun.net.httpserver.maxRspTime=10 "${@:3}"
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${@:3}"
 }
 
 can_train() { [ -z "$(missing_programs named named-checkconf rndc nsupdate)" ]; }

@@ -1,10 +1,14 @@
 package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +63,16 @@ final class TenantsTest {
     assertThat(cluster.awaitWhole().members())
         .extracting(ClusterStatus.Member::agentPid)
         .isEqualTo(before.members().stream().map(ClusterStatus.Member::agentPid).toList());
+  }
+
+  /** Some dozens of such heads, never finished, would be more than an agent's heap. */
+  @Test
+  void a_request_over_http_with_a_large_head_is_not_read() throws IOException {
+    String address = cluster.status().leading().orElseThrow().http();
+    URLConnection probe = URI.create("http://" + address + "/livez").toURL().openConnection();
+    probe.setRequestProperty("X", "x".repeat(20_000));
+
+    assertThatThrownBy(probe::getInputStream).isInstanceOf(SocketException.class);
   }
 
   @Test

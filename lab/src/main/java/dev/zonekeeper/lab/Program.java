@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs programs of this machine to their end. */
 public final class Program {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  /** More than {@code local up} waits for 10,000 zones. */
+  private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   private Program() {}
 

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /** Answers the kubelet: {@code /livez} and {@code /readyz}. */
@@ -18,6 +19,8 @@ public final class Health implements AutoCloseable {
     this.server = HttpServer.create(new InetSocketAddress(port), 0);
     answer("/livez", isAlive);
     answer("/readyz", isReady);
+    // One that asks and says no more must not keep the kubelet waiting.
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
   }
 
