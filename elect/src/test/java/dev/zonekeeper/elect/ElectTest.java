@@ -246,6 +246,26 @@ class ElectTest {
     awaitStory("b leads");
   }
 
+  @Test
+  void jobs_that_replace_their_children_are_killed_with_all_of_them() throws Exception {
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9>lock; flock -n 9 || { echo "$NAME found another one" >>trouble; exit 9; }
+        job='trap "" TERM; while :; do /bin/sleep 60; done'
+        [ "$NAME" = b ] || for _ in {1..20}; do setsid env -i /bin/bash -c "$job" & done
+        echo "$NAME leads $ZONEKEEPER_TERM" >>story
+        sleep 600
+        """);
+    Replica a = start("a", "--stop-within=2");
+    awaitStory("a leads");
+    start("b");
+    await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
+
+    Replica.signal(a.shell(), "TERM");
+    awaitStory("b leads");
+  }
+
   /** A scheduler that crashes leaves its jobs to nobody. */
   @Test
   void a_job_is_ended_though_its_parent_has_ended_by_itself() throws Exception {
