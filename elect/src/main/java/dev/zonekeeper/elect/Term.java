@@ -101,7 +101,8 @@ final class Term {
       return end(ended);
     }
     if (ending.isEmpty()) {
-      reasonToEnd().ifPresent(reason -> end(reason, around.stopWithin()));
+      reasonToEnd()
+          .ifPresent(reason -> end(reason, didNotBegin ? Duration.ZERO : around.stopWithin()));
     }
     if (!announced && mayLead() && hands.state() instanceof Running) {
       announced = true;
