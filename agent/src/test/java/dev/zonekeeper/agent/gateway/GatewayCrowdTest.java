@@ -95,6 +95,7 @@ class GatewayCrowdTest {
 
     try {
       assertThat(Wire.rcode(scene.tcp(leader).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
+      assertThat(leader.named.received()).as("none has been given up").hasSize(ofAKey + 1);
     } finally {
       over.countDown();
     }
