@@ -1,0 +1,132 @@
+package dev.zonekeeper.agent;
+
+import dev.zonekeeper.agent.commit.CommitDesk;
+import dev.zonekeeper.agent.gateway.Commits;
+import dev.zonekeeper.agent.gateway.NotCommittedException;
+import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.cluster.catalog.Catalog;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import dev.zonekeeper.core.ZoneSerial;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
+
+/**
+ * Changes the catalog for one round of {@link Wishes}, in the epoch in which that began. Each
+ * change is committed before it is served.
+ */
+final class CatalogWriter {
+  /** How long members may take to get a change, or new zones. */
+  static final Duration HELD = Duration.ofSeconds(20);
+
+  private final MemberParts parts;
+  private final MemberZones zones;
+  private final CommitDesk desk;
+  private final Wishes.Leader leader;
+  private final long term;
+
+  /** The catalog's SOA record, as it is after all changes of this member. */
+  private SOARecord head;
+
+  /**
+   * @throws NotCommittedException this member does not lead
+   */
+  CatalogWriter(MemberParts parts, MemberZones zones, CommitDesk desk, Wishes.Leader leader)
+      throws NotCommittedException {
+    this.parts = parts;
+    this.zones = zones;
+    this.desk = desk;
+    this.leader = leader;
+    this.term = epoch();
+  }
+
+  /**
+   * Returns the catalog that all in sync hold, with what the last leader did not finish settled.
+   */
+  Catalog begin()
+      throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    sayWhoHolds();
+    desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+    Catalog now = zones.read();
+    head = zones.readAt();
+    return become(now, now.settled(epoch()));
+  }
+
+  /** Commits the next catalog, and then serves it. */
+  Catalog become(Catalog now, Catalog next)
+      throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    commit(now, next);
+    serve(next);
+    return next;
+  }
+
+  void commit(Catalog now, Catalog next)
+      throws NotCommittedException, IOException, InterruptedException {
+    List<Catalog.Change> changes = now.changesTo(next);
+    for (Catalog.Change change : changes) {
+      failIfOver();
+      SOARecord before = head;
+      try (Commits.Applying update = desk.applyingToCatalog()) {
+        head = parts.local().change(head, change.removed(), change.added());
+        update.settle();
+      } catch (NotCommittedException e) {
+        if (changes.size() == 1 || head.equals(before)) {
+          throw e;
+        }
+        // Many zones keep members busy for seconds at a time. If they were taken back for
+        // that, and begun again, it would never end.
+        desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+      }
+    }
+  }
+
+  Set<Name> serve(Catalog next)
+      throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    failIfOver();
+    return leader.serve(next);
+  }
+
+  boolean isHeld(Name name, long deadline) throws InterruptedException {
+    try {
+      desk.awaitHeld(name, Duration.ofNanos(deadline - System.nanoTime()));
+      return true;
+    } catch (NotCommittedException e) {
+      return false;
+    }
+  }
+
+  long epoch() throws NotCommittedException {
+    return desk.epoch()
+        .orElseThrow(() -> new NotCommittedException("this member does not lead any more"));
+  }
+
+  /**
+   * Who comes into the in-sync set may have an old copy of a zone that this member leads without.
+   * So it has to confirm a catalog that says who may have the last one, and all that are in sync
+   * now and answer have to know it. It need not be committed: who comes may be the one that is
+   * missing for that.
+   */
+  private void sayWhoHolds() throws NotCommittedException, IOException, InterruptedException {
+    if (!zones.lacking().isEmpty()) {
+      desk.raiseCatalog(HELD);
+      Catalog now = zones.read();
+      SOARecord soa = zones.readAt();
+      for (Catalog.Change change : now.changesTo(now.with(zones.lost(now, term)))) {
+        failIfOver();
+        soa = parts.local().change(soa, change.removed(), change.added());
+      }
+      desk.awaitCatalogHeld(new ZoneSerial(soa.getSerial()), HELD);
+    }
+    desk.admitIn(term);
+  }
+
+  /** What was read in an earlier term may lack what another leader has added since. */
+  private void failIfOver() throws NotCommittedException {
+    if (epoch() != term) {
+      throw new NotCommittedException("another epoch has begun");
+    }
+  }
+}

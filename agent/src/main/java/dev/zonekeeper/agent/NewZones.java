@@ -1,0 +1,226 @@
+package dev.zonekeeper.agent;
+
+import dev.zonekeeper.agent.commit.CommitDesk;
+import dev.zonekeeper.agent.gateway.Commits;
+import dev.zonekeeper.agent.gateway.NotCommittedException;
+import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.cluster.catalog.Catalog;
+import dev.zonekeeper.cluster.catalog.CatalogZone;
+import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.ZoneMemory;
+import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.core.ZoneSerials;
+import dev.zonekeeper.dns.SoaUpdate;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
+
+/**
+ * Makes the zones that the cluster file asks for and the catalog lacks: the leader's named loads
+ * them from their seeds, the members get them, and only then do clients.
+ */
+final class NewZones {
+  private static final Logger LOG = LoggerFactory.getLogger(NewZones.class);
+
+  /** What members may take for each, beyond {@link CatalogWriter#HELD} for all. */
+  private static final Duration HELD_PER_ZONE = Duration.ofMillis(200);
+
+  /**
+   * So many zones are made in one go. At each member their first transfers take turns with those of
+   * all other zones, and other wishes wait for them.
+   */
+  private static final int MADE_AT_A_TIME = 500;
+
+  private final MemberParts parts;
+  private final NamedKeeper named;
+  private final CommitDesk desk;
+  private final CatalogWriter catalog;
+  private final AskedZones asked;
+  private final RefusedZones refused;
+
+  NewZones(
+      MemberParts parts,
+      NamedKeeper named,
+      CommitDesk desk,
+      CatalogWriter catalog,
+      AskedZones asked,
+      RefusedZones refused) {
+    this.parts = parts;
+    this.named = named;
+    this.desk = desk;
+    this.catalog = catalog;
+    this.asked = asked;
+    this.refused = refused;
+  }
+
+  /** Makes the next of them, or refuses them, and returns whether more are left. */
+  boolean makeSome(Catalog now, Wish wish)
+      throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    List<CatalogZone> missing = missing(now, wish);
+    if (!missing.isEmpty()) {
+      List<CatalogZone> next = missing.subList(0, Math.min(missing.size(), MADE_AT_A_TIME));
+      make(now, seeded(refused.takenByNamed(now, next, wish), wish), wish);
+    }
+    return missing.size() > MADE_AT_A_TIME;
+  }
+
+  private List<CatalogZone> missing(Catalog now, Wish wish) {
+    int most = ZoneMemory.mostZones(Runtime.getRuntime().maxMemory());
+    List<CatalogZone> missing = new ArrayList<>();
+    for (ClusterFile.Zone zone : wish.file().zones()) {
+      if (zone.name().equals(ZoneSpec.CATALOG)) {
+        refused.add(zone.name(), "the cluster has a zone of that name for itself", wish);
+      } else if (now.zone(zone.name()).filter(there -> !wish.isFor(there.spec())).isPresent()) {
+        refused.add(
+            zone.name(),
+            "the cluster still has an earlier zone of that name; ask for that one, without an id, and"
+                + " then remove it",
+            wish);
+      } else if (now.zone(zone.name()).isEmpty() && !refused.contains(zone.name())) {
+        if (now.zones().size() + missing.size() < most) {
+          missing.add(new CatalogZone(wish.anew(zone.name()), Stage.NEW));
+        } else {
+          refused.add(
+              zone.name(),
+              "%s has memory for %d zones; start the members anew for more (Kubernetes: heapMiB)"
+                  .formatted(parts.name(), most),
+              wish);
+        }
+      }
+    }
+    return missing;
+  }
+
+  private void make(Catalog now, List<CatalogZone> added, Wish wish)
+      throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    LOG.info("making {} zone(s)", added.size());
+    asked.add(added.stream().map(CatalogZone::spec).toList(), wish); // by now
+    Set<Name> names = added.stream().map(z -> z.spec().zone()).collect(Collectors.toSet());
+    Set<Name> notLoaded;
+    try {
+      notLoaded = catalog.serve(now.with(added));
+    } finally {
+      parts.files().beginNoMore();
+    }
+    for (Name name : notLoaded) {
+      String why = named.error(name).orElse("it takes too long");
+      refused.add(name, "named does not load it: " + why, wish);
+      names.remove(name);
+    }
+    Map<Name, ZoneSerials> serials = serials(names, now, wish);
+    names.retainAll(serials.keySet());
+    Catalog made =
+        now.with(
+            added.stream()
+                .map(CatalogZone::spec)
+                .filter(zone -> names.contains(zone.zone()))
+                .map(zone -> zone.withSerials(serials.get(zone.zone())))
+                .map(zone -> new CatalogZone(zone, Stage.NEW))
+                .toList());
+    LOG.info("named has loaded {} new zone(s); the members get them", names.size());
+    catalog.commit(now, made);
+    catalog.serve(made);
+    desk.raiseNew();
+    Set<Name> notHeld = notHeld(names, wish);
+    names.removeAll(notHeld);
+    LOG.info("the members hold {} new zone(s); clients get them", names.size());
+    catalog.become(made, made.without(notHeld).with(Stage.SERVED, names));
+    desk.raiseNew(); // another epoch may have begun meanwhile
+  }
+
+  private List<CatalogZone> seeded(List<CatalogZone> added, Wish wish) throws IOException {
+    List<CatalogZone> seeded = new ArrayList<>();
+    parts.files().beginNoMore();
+    for (CatalogZone zone : added) {
+      Name name = zone.spec().zone();
+      Optional<Path> seed = wish.zones().get(name).seed();
+      if (seed.isEmpty()) {
+        refused.add(name, "it has no seed to begin from", wish);
+        continue;
+      }
+      try {
+        parts.files().begin(name, zone.spec().id(), seed.get());
+        seeded.add(zone);
+      } catch (IOException e) {
+        refused.add(name, "its seed cannot be used: " + e, wish);
+      }
+    }
+    parts.files().force();
+    return seeded;
+  }
+
+  /**
+   * New zones go on after the serials that they came with. One that was signed elsewhere keeps its
+   * own, or is refused if secondaries would take that for an old one.
+   */
+  private Map<Name, ZoneSerials> serials(Set<Name> names, Catalog now, Wish wish)
+      throws NotCommittedException, IOException, InterruptedException {
+    long epoch = catalog.epoch();
+    Map<Name, ZoneSerials> serials = new HashMap<>();
+    for (Name name : names) {
+      SOARecord soa = parts.local().read(name, Optional.empty()).head();
+      if (soa.getExpire() < SoaUpdate.LEAST_EXPIRE) {
+        refused.add(name, SoaUpdate.EXPIRES_TOO_SOON, wish);
+        continue;
+      }
+      ZoneSerial came = new ZoneSerial(soa.getSerial());
+      Optional<ZoneSerial> last = Optional.ofNullable(now.last().get(name));
+      if (!parts.local().isSigned(name)) {
+        List<ZoneSerial> earlier = Stream.concat(last.stream(), Stream.of(came)).toList();
+        serials.put(name, ZoneSerials.after(earlier, epoch));
+      } else if (last.isEmpty() || came.isAtLeast(last.get())) {
+        serials.put(name, new ZoneSerials.Fixed(came));
+      } else {
+        refused.add(
+            name,
+            "it is signed with serial %s, and secondaries may have %s; sign it with a later one"
+                .formatted(came, last.get()),
+            wish);
+      }
+    }
+    return serials;
+  }
+
+  /** Waits until all in-sync members hold the zones, and refuses those that they do not take. */
+  private Set<Name> notHeld(Set<Name> names, Wish wish)
+      throws NotCommittedException, InterruptedException {
+    Set<Name> notHeld = new HashSet<>();
+    Duration atMost = CatalogWriter.HELD.plus(HELD_PER_ZONE.multipliedBy(names.size()));
+    long deadline = System.nanoTime() + atMost.toNanos();
+    long secondDeadline = deadline + CatalogWriter.HELD.toNanos();
+    for (Name name : names) {
+      try {
+        desk.awaitHeld(name, Duration.ofNanos(deadline - System.nanoTime()));
+      } catch (NotCommittedException e) {
+        findOutWhoIsGone();
+        if (!catalog.isHeld(name, secondDeadline)) {
+          refused.add(name, "the members do not take it over: " + e.getMessage(), wish);
+          notHeld.add(name);
+        }
+      }
+    }
+    return notHeld;
+  }
+
+  /** No member leaves the in-sync set because of a new zone, but it may be dead. */
+  private void findOutWhoIsGone() throws NotCommittedException, InterruptedException {
+    try (Commits.Applying question = desk.applyingToCatalog()) {
+      question.settle();
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.zonekeeper.agent;
+
+import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.cluster.catalog.Catalog;
+import dev.zonekeeper.cluster.catalog.CatalogZone;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import dev.zonekeeper.cluster.config.ClusterFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+
+/** What the cluster file asks of zones and was not done, each until it asks for something else. */
+final class RefusedZones {
+  private static final Logger LOG = LoggerFactory.getLogger(RefusedZones.class);
+
+  private record Refusal(ClusterFile.Zone zone, ZoneSpec rights, String why) {
+    /** Whether the file still asks for just that. */
+    boolean isOf(Wish wish) {
+      return zone.equals(wish.zones().get(zone.name()))
+          && rights.equals(wish.rights().get(zone.name()));
+    }
+  }
+
+  private final MemberParts parts;
+  private final NamedKeeper named;
+  private final Map<Name, Refusal> refused = new ConcurrentHashMap<>();
+
+  RefusedZones(MemberParts parts, NamedKeeper named) {
+    this.parts = parts;
+    this.named = named;
+  }
+
+  void add(Name zone, String why, Wish wish) {
+    LOG.error("zone {} is not what the cluster file asks for: {}", zone, why);
+    refused.put(zone, new Refusal(wish.zones().get(zone), wish.rights().get(zone), why));
+  }
+
+  boolean contains(Name zone) {
+    return refused.containsKey(zone);
+  }
+
+  /** What is asked for in another way is tried again. */
+  void keepThoseOf(Wish wish) {
+    refused.values().removeIf(refusal -> !refusal.isOf(wish));
+  }
+
+  /** Those changes that named takes; the others are refused in its words. */
+  List<CatalogZone> takenByNamed(Catalog now, List<CatalogZone> changes, Wish wish)
+      throws IOException, BadConfiguration, InterruptedException {
+    if (changes.isEmpty()) {
+      return changes;
+    }
+    Map<Name, String> no = named.refused(parts.plan(now.with(changes), wish.file()));
+    no.entrySet().removeAll(named.refusedRules().entrySet()); // it does without them already
+    List<CatalogZone> accepted = new ArrayList<>();
+    for (CatalogZone change : changes) {
+      if (no.containsKey(change.name())) {
+        add(change.name(), "named refuses it: " + no.get(change.name()), wish);
+      } else {
+        accepted.add(change);
+      }
+    }
+    return accepted;
+  }
+
+  /** Why, by the names of the zones; also of those that named serves without one of their rules. */
+  Map<String, String> reasons() {
+    Map<String, String> why = new TreeMap<>();
+    named
+        .refusedRules()
+        .forEach(
+            (zone, words) -> why.put(zone.toString(true), "named refuses a rule of it: " + words));
+    refused.forEach((zone, refusal) -> why.put(zone.toString(true), refusal.why));
+    return why;
+  }
+}
