@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
  * As long as it is certain that nothing has happened, it is tried again, for a bounded time.
  */
 final class LeaderRoute {
+  private static final String NO_LEADER = "no leader: ";
 
   /** What to do with a message once it is known where the leader is. */
   interface Attempt {
@@ -97,7 +98,7 @@ final class LeaderRoute {
       }
       Duration left = Duration.ofNanos(deadline - nanoTime.getAsLong());
       if (!left.isPositive()) {
-        return Answer.notLeader("no leader: " + why);
+        return Answer.notLeader(why.startsWith(NO_LEADER) ? why : NO_LEADER + why); // a peer's
       }
       if (!held) {
         held = true;
