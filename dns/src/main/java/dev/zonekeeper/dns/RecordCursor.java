@@ -16,6 +16,12 @@ final class RecordCursor {
 
   private static final int FIXED_PART = 10; // type, class, TTL, length of the data
 
+  /**
+   * Nothing takes the processor from a virtual thread. A few dozen large messages would keep all
+   * others waiting until they are read, heartbeats too; so a long walk lets them by.
+   */
+  private static final int RECORDS_IN_A_TURN = 256;
+
   private final byte[] message;
   private int section;
   private int leftInSection;
@@ -37,6 +43,7 @@ final class RecordCursor {
   }
 
   /** Steps to the next record; false behind the last one and where the message is broken. */
+  @SuppressWarnings("ThreadPriorityCheck") // see RECORDS_IN_A_TURN
   boolean next() {
     while (!broken && leftInSection == 0) {
       if (section == ADDITIONAL) {
@@ -55,7 +62,9 @@ final class RecordCursor {
       broken = true;
       return false;
     }
-    leftInSection--;
+    if (leftInSection-- % RECORDS_IN_A_TURN == 0) {
+      Thread.yield();
+    }
     start = end;
     fixedAt = fixed;
     end = dataAt() + dataLength();
