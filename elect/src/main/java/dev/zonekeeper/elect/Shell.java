@@ -3,14 +3,11 @@ package dev.zonekeeper.elect;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The shell that this process was started by ({@code scripts/elect}). It runs the program, and ends
@@ -37,16 +34,11 @@ final class Shell implements Hands {
 
   private State state = new NotYet();
 
-  /** The program's number, which its process group has, too; 0: there is none. */
-  private long program;
+  private final long pid = ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
 
-  /**
-   * What was seen to come of the program: a child that has a session of its own and an empty
-   * environment is known by its descent alone.
-   */
-  private final Set<ProcessHandle> descendants = new HashSet<>();
-
+  private Optional<Remains> program = Optional.empty();
   private Optional<Path> files = Optional.empty();
+  private Duration readyUntil = Duration.ZERO;
   private long term;
   private Duration kill = NEVER;
   private int unheard;
@@ -107,11 +99,11 @@ final class Shell implements Hands {
   private synchronized void take(String[] report) {
     switch (report[0]) {
       case "here" -> unheard--;
-      case "began" -> program = Long.parseLong(report[1]);
+      case "began" -> program = Optional.of(new Remains(Long.parseLong(report[1]), pid, mark));
       case "running" -> state = new Running();
       case "ended" -> {
         state = new Ended(Integer.parseInt(report[1]), report[2].equals("itself"));
-        program = 0;
+        program = Optional.empty();
         kill = NEVER;
         unheard += report.length > 3 ? 1 : 0;
       }
@@ -161,78 +153,27 @@ final class Shell implements Hands {
     while (killProgram()) {
       wait(POLL);
     }
-    if (term != 0 && !(state instanceof Ended)) {
-      files.ifPresent(Shell::sayNothingIn);
+    if (term != 0 && !(state instanceof Ended) && files.isPresent()) {
+      sayNothingIn(files.get());
     }
     state = new Ended(1, false);
     onReport.run();
   }
 
-  private static void sayNothingIn(Path folder) {
+  /** A file that cannot be removed has to be old before another one leads. */
+  private synchronized void sayNothingIn(Path folder) throws InterruptedException {
     for (String name : List.of("ready", "role")) {
       boolean _ = folder.resolve(name).toFile().delete();
     }
-  }
-
-  /**
-   * The program first, or it replaces those that are gone; then all that came of it. Returns
-   * whether any of it was there.
-   */
-  private boolean killProgram() {
-    if (program == 0) {
-      return false;
-    }
-    takeNote();
-    ProcessHandle.of(program).filter(this::isOfProgram).ifPresent(ProcessHandle::destroyForcibly);
-    ProcessHandle.allProcesses()
-        .filter(this::isOfProgram)
-        .forEach(each -> each.descendants().forEach(descendants::add));
-    List<ProcessHandle> remains =
-        ProcessHandle.allProcesses()
-            .filter(each -> isOfProgram(each) || (descendants.contains(each) && isThere(each)))
-            .toList();
-    remains.forEach(ProcessHandle::destroyForcibly);
-    return !remains.isEmpty();
-  }
-
-  private void takeNote() {
-    descendants.removeIf(each -> !each.isAlive());
-    ProcessHandle.of(program)
-        .filter(this::isOfProgram)
-        .ifPresent(found -> found.descendants().forEach(descendants::add));
-  }
-
-  /** Else only its parent has not asked for its end. */
-  private static boolean isThere(ProcessHandle process) {
-    try {
-      String[] stat = stat(process);
-      return !stat[0].equals("Z") || Integer.parseInt(stat[17]) > 1;
-    } catch (IOException gone) {
-      return false;
+    Duration until = readyUntil;
+    while (Files.exists(folder.resolve("ready")) && uptime.now().compareTo(until) < 0) {
+      wait(POLL);
     }
   }
 
-  /** From the state on (proc_pid_stat(5)): state, parent, process group, and the rest. */
-  private static String[] stat(ProcessHandle process) throws IOException {
-    String stat =
-        Files.readString(
-            Path.of("/proc", Long.toString(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
-    return stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
-  }
-
-  /**
-   * It has the program's number as its process group, or the shell's in its environment: who
-   * changes one of them mostly keeps the other.
-   */
-  private boolean isOfProgram(ProcessHandle process) {
-    Path environment = Path.of("/proc", Long.toString(process.pid()), "environ");
-    try {
-      return isThere(process)
-          && (stat(process)[2].equals(Long.toString(program))
-              || Files.readString(environment, StandardCharsets.ISO_8859_1).contains(mark));
-    } catch (IOException goneOrNotOurs) {
-      return false;
-    }
+  /** Returns whether any of it was there. */
+  private boolean killProgram() throws InterruptedException {
+    return program.isPresent() && program.get().kill();
   }
 
   @Override
@@ -240,12 +181,12 @@ final class Shell implements Hands {
     if (newTerm != term) {
       term = newTerm;
       state = new NotYet();
-      descendants.clear();
-    } else if (program != 0) {
-      takeNote();
+    } else {
+      program.ifPresent(Remains::takeNote);
     }
     if (!(state instanceof Ended)) {
       kill = killAt;
+      readyUntil = end;
       notifyAll();
     }
     String running = state instanceof Running ? " running" : "";

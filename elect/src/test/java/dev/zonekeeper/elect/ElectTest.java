@@ -2,6 +2,7 @@ package dev.zonekeeper.elect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -48,6 +49,7 @@ class ElectTest {
 
   @TempDir private Path folder;
   private final List<Replica> replicas = new ArrayList<>();
+  private List<String> container = List.of();
 
   @BeforeEach
   void aProgram() throws IOException {
@@ -77,7 +79,7 @@ class ElectTest {
       arguments.addAll(
           List.of("--", "bash", "-c", "cd '" + folder + "'; NAME=" + name + "; . ./program"));
     }
-    Replica replica = Replica.start(folder, name, environment, arguments);
+    Replica replica = Replica.start(container, folder, name, environment, arguments);
     replicas.add(replica);
     return replica;
   }
@@ -172,6 +174,44 @@ class ElectTest {
     awaitStory("c leads 4");
   }
 
+  @Test
+  void a_daemon_is_killed_when_the_first_process_of_its_container_stands_still() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("unshare", "-pf", "--mount-proc", "true").start().waitFor() == 0,
+        "needs namespaces");
+    Files.writeString(
+        folder.resolve("program"),
+        PROGRAM.replace("setsid sleep 600 &", "setsid -f env -i /bin/sleep 600"));
+    container = List.of("unshare", "-pf", "--mount-proc", "--kill-child");
+    Replica a = start("a");
+    awaitStory("a leads");
+    start("b");
+
+    Replica.signal(a.shell().children().findFirst().orElseThrow(), "STOP");
+    awaitStory("b leads");
+  }
+
+  @Test
+  void where_proc_may_hide_the_program_none_is_started() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("unshare", "-pf", "--mount-proc", "true").start().waitFor() == 0,
+        "needs namespaces");
+    Process hidden =
+        new ProcessBuilder(
+                "unshare",
+                "-pf",
+                "--mount-proc",
+                "bash",
+                "-c",
+                "mount -o remount,hidepid=2 /proc && setpriv --reuid=65534 --regid=65534 --clear-groups bash -c \"$0\" elect false none -- true",
+                Files.readString(Path.of("../scripts/elect")))
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(hidden.inputReader().readAllAsString()).contains("/proc is mounted with hidepid");
+    assertThat(hidden.waitFor()).isEqualTo(2);
+  }
+
   /** A shell with job control leaves its loops when that signal stops one of its jobs. */
   @Test
   void a_program_that_is_suspended_for_a_while_goes_on() throws Exception {
@@ -261,6 +301,24 @@ class ElectTest {
     awaitStory("a leads");
     start("b");
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
+
+    Replica.signal(a.shell(), "TERM");
+    awaitStory("b leads");
+  }
+
+  @Test
+  void a_job_is_ended_that_is_begun_while_the_program_ends() throws Exception {
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9>lock; flock -n 9 || { echo "$NAME found another one" >>trouble; exit 9; }
+        trap 'sleep 0.5; setsid env -i /bin/sleep 60 & sleep 3; exit' TERM
+        echo "$NAME leads $ZONEKEEPER_TERM" >>story
+        sleep 600 & wait
+        """);
+    Replica a = start("a");
+    awaitStory("a leads");
+    start("b");
 
     Replica.signal(a.shell(), "TERM");
     awaitStory("b leads");
@@ -448,6 +506,44 @@ class ElectTest {
     Replica.signal(a.java(), "CONT");
 
     await().atMost(SOON).until(() -> Files.exists(files.resolve("ready")));
+  }
+
+  @Test
+  void what_is_left_of_on_follow_is_gone_before_on_lead_begins() throws Exception {
+    String here = "cd '" + folder + "'; ";
+    start(
+        "a",
+        "--dir",
+        folder.toString(),
+        "--on-follow",
+        here + "exec 9>lock; flock 9; sleep 600 &",
+        "--on-lead",
+        here + "flock -n lock true || echo left >trouble; echo a leads >>story");
+
+    awaitStory("a leads");
+  }
+
+  @Test
+  void on_follow_comes_after_all_of_an_on_lead_that_was_told_to_end() throws Exception {
+    Files.writeString(
+        folder.resolve("promote"),
+        "trap : TERM; echo begun >>story; sleep 600 & wait; trap '' TERM; sleep 1; echo promoted >>story");
+    String here = "cd '" + folder + "'; ";
+    Replica a =
+        start(
+            "a",
+            "--dir",
+            folder.toString(),
+            "--on-lead",
+            here + "bash promote && true",
+            "--on-follow",
+            here + "echo demoted >>story");
+    awaitStory("begun");
+
+    Replica.signal(a.shell(), "TERM");
+
+    assertThat(a.exit(SOON.toSeconds())).isNotEmpty();
+    assertThat(folder.resolve("story")).content().endsWith("demoted\n");
   }
 
   /** As one that asks at the terminal. */

@@ -47,8 +47,19 @@ public final class Replica implements AutoCloseable {
   public static Replica start(
       Path folder, String name, Map<String, String> environment, List<String> arguments)
       throws IOException {
+    return start(List.of(), folder, name, environment, arguments);
+  }
+
+  /** The same, by a command that goes before it. */
+  static Replica start(
+      List<String> by,
+      Path folder,
+      String name,
+      Map<String, String> environment,
+      List<String> arguments)
+      throws IOException {
     Path java = javaArguments(folder);
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(by);
     // No shell can trap a signal that it was started to ignore, as by nohup.
     command.addAll(List.of("env", "--default-signal=HUP"));
     command.add(Path.of("../scripts/elect").toAbsolutePath().normalize().toString());

@@ -1,0 +1,144 @@
+package dev.zonekeeper.elect;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A program and all that has come of it, for when the shell does not end them. They are known by
+ * their process group, their environment and their descent: who changes one mostly keeps another.
+ */
+final class Remains {
+  private static final long STOP_MILLIS = 200;
+
+  /** The program's number, which its process group has, too. */
+  private final long program;
+
+  private final long began;
+  private final long shell;
+  private final String mark;
+
+  /** A child with a session of its own and an empty environment is known while it has parents. */
+  private final Set<ProcessHandle> seen = new HashSet<>();
+
+  private boolean isStopped;
+
+  /**
+   * What proc_pid_stat(5) says of a process.
+   *
+   * @param since when it was started, in ticks since the machine was
+   */
+  private record Stat(
+      ProcessHandle process, boolean isStopped, long parent, long group, long since) {
+    /** Empty: it is gone, or only its parent has not asked for its end. */
+    static Optional<Stat> of(ProcessHandle process) {
+      String line = read(process, "stat");
+      String[] words = line.substring(line.lastIndexOf(')') + 1).strip().split(" ", -1);
+      if (words.length < 20 || (words[0].equals("Z") && Integer.parseInt(words[17]) <= 1)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Stat(
+              process,
+              words[0].equalsIgnoreCase("T"),
+              Long.parseLong(words[1]),
+              Long.parseLong(words[2]),
+              Long.parseLong(words[19])));
+    }
+
+    static Optional<Stat> of(long pid) {
+      return ProcessHandle.of(pid).flatMap(Stat::of);
+    }
+  }
+
+  /**
+   * @param mark what the shell has put into the program's environment
+   */
+  Remains(long program, long shell, String mark) {
+    this.program = program;
+    this.began = Stat.of(program).map(Stat::since).orElse(Long.MAX_VALUE);
+    this.shell = shell;
+    this.mark = mark;
+  }
+
+  /** Remembers the program's descendants of now. */
+  void takeNote() {
+    seen.removeIf(each -> !each.isAlive());
+    Stat.of(program)
+        .filter(this::isOfProgram)
+        .ifPresent(found -> found.process.descendants().forEach(seen::add));
+  }
+
+  /** Kills all of it, and returns whether any was there. */
+  boolean kill() throws InterruptedException {
+    stop();
+    List<ProcessHandle> all = all();
+    seen.addAll(all);
+    all.forEach(ProcessHandle::destroyForcibly);
+    return !all.isEmpty();
+  }
+
+  /** Or it starts others while it is looked at. Java knows no such signal. */
+  private void stop() throws InterruptedException {
+    if (isStopped) {
+      return;
+    }
+    isStopped = true;
+    try {
+      Process stop = new ProcessBuilder("bash", "-c", "kill -STOP -- -" + program).start();
+      boolean _ = stop.waitFor(STOP_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (IOException | OutOfMemoryError noMoreProcesses) {
+      // Then the program cannot start any, either.
+    }
+  }
+
+  /** Each process is looked at once: there may be thousands, and there is a second. */
+  private List<ProcessHandle> all() {
+    Map<Long, List<Stat>> children = new HashMap<>();
+    Deque<Stat> next = new ArrayDeque<>();
+    // A container's first process is given all orphans. While it runs, some children are its own.
+    boolean shellStands = Stat.of(shell).filter(Stat::isStopped).isPresent();
+    for (Stat each :
+        ProcessHandle.allProcesses().map(Stat::of).flatMap(Optional::stream).toList()) {
+      if (isOfProgram(each) || (shellStands && each.parent == shell && each.since >= began)) {
+        next.add(each);
+      } else {
+        children.computeIfAbsent(each.parent, _ -> new ArrayList<>()).add(each);
+      }
+    }
+    List<ProcessHandle> all = new ArrayList<>();
+    while (!next.isEmpty()) {
+      ProcessHandle found = next.remove().process;
+      all.add(found);
+      next.addAll(Objects.requireNonNullElse(children.remove(found.pid()), List.of()));
+    }
+    return all;
+  }
+
+  private boolean isOfProgram(Stat stat) {
+    return stat.group == program
+        || seen.contains(stat.process)
+        || ("\0" + read(stat.process, "environ")).contains("\0" + mark + "\0");
+  }
+
+  private static String read(ProcessHandle process, String file) {
+    try {
+      return Files.readString(
+          Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
+    } catch (IOException goneOrNotOurs) {
+      return "";
+    }
+  }
+}
