@@ -7,7 +7,9 @@ import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.Sender;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -115,10 +117,13 @@ public final class CommitDesk implements Commits {
    */
   public synchronized void open(long newEpoch) {
     epoch = Optional.of(newEpoch);
-    zones.values().forEach(z -> z.open(newEpoch, waitsFor, required));
+    // The catalog first: updates of all others wait for it.
+    List<ZoneCommitter> all = new ArrayList<>(zones.values());
+    all.sort(Comparator.comparing(z -> !z.zone().equals(ZoneSpec.CATALOG)));
+    all.forEach(z -> z.open(newEpoch, waitsFor, required));
     zones.values().forEach(z -> z.feed(targets));
     // How the serials of one that is being made are made may not be decided yet.
-    raiseInBackground(zones.values().stream().filter(z -> !z.isNothingYet()).toList());
+    raiseInBackground(all.stream().filter(z -> !z.isNothingYet()).toList());
   }
 
   /** The term is over. */
@@ -355,12 +360,32 @@ public final class CommitDesk implements Commits {
     failIfHidden(zone);
     ZoneCommitter committer = zones.get(zone);
     if (committer != null) {
-      return committer.intake().applying(names);
+      return afterTheCatalog(committer.intake().applying(names));
     }
     if (expected.contains(zone)) {
       throw new NotCommittedException("zone " + zone + " is being made, or cannot be loaded");
     }
     return new NotOurs();
+  }
+
+  /**
+   * A term may begin with a catalog that was never committed. To another member a zone that it
+   * serves is still being made then: that one confirms its updates, and takes it back when it
+   * leads.
+   */
+  private Applying afterTheCatalog(Applying update)
+      throws NotCommittedException, InterruptedException {
+    try {
+      ZoneCommitter catalog = zones.get(ZoneSpec.CATALOG);
+      if (catalog != null) {
+        catalog.awaitFirstCommit();
+      }
+      return update;
+    } catch (NotCommittedException | InterruptedException notTaken) {
+      update.withdraw();
+      update.close();
+      throw notTaken;
+    }
   }
 
   @Override

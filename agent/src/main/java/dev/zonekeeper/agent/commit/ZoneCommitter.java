@@ -246,6 +246,15 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     }
   }
 
+  /** Blocks until a serial of this epoch is committed, and with it all that the term began with. */
+  void awaitFirstCommit() throws NotCommittedException, InterruptedException {
+    if (committed().isEmpty()) {
+      raise(System.nanoTime() + desk.settings().waitLimit().toNanos());
+      awaitCommitted(
+          head().orElseThrow(() -> new NotCommittedException("another epoch has begun")).value());
+    }
+  }
+
   /** named says that the zone has changed without an update. A zone to be raised is read then. */
   void changedByItself() {
     term.locked(() -> {

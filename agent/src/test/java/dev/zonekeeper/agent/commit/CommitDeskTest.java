@@ -25,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -101,6 +102,33 @@ final class CommitDeskTest {
 
     desk.expect(Set.of());
     desk.applying(wished, Set.of(wished)).close();
+  }
+
+  /** The other one may have the zone as one that is being made, and take it back when it leads. */
+  @Test
+  void no_update_is_taken_in_a_term_before_the_catalog_is_committed_in_it() throws Exception {
+    AtomicBoolean lacksCatalog = new AtomicBoolean(true);
+    member =
+        (name, request, timeout) -> {
+          if (lacksCatalog.get() && request.zone().equals(ZoneSpec.CATALOG)) {
+            throw new IOException("it does not hold it yet");
+          }
+          return confirmed(name, request, timeout);
+        };
+    desk.zones(List.of(spec(ZONE, 0), spec(ZoneSpec.CATALOG, 0)), Set.of(), Set.of());
+    desk.waitFor(Set.of(OTHER), 2);
+    desk.open(EPOCH);
+    await().until(() -> desk.committed().containsKey(ZONE));
+
+    var update = new FutureTask<>(() -> desk.applying(ZONE, Set.of(WWW)));
+    Thread.startVirtualThread(update);
+    int before = asked.get();
+    await().until(() -> asked.get() > before + 5);
+    assertThat(update).isNotDone();
+
+    lacksCatalog.set(false);
+    await().until(update::isDone);
+    update.get().close();
   }
 
   /** named may have got the zone before it came to the update. */
