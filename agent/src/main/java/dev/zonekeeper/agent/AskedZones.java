@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ final class AskedZones {
       asked.removeIf(zone -> !wish.zones().containsKey(zone.zone()));
     }
     revision = wish.file().revision();
-    kept(now, wish);
+    seenKept(now, wish);
   }
 
   /**
@@ -55,8 +56,18 @@ final class AskedZones {
         .collect(Collectors.toSet());
   }
 
-  /** Those that stay though the file takes them away: see {@link KeptZones}. */
+  /**
+   * Those that stay though the file takes them away: see {@link KeptZones}. The catalog tells of
+   * files that this member has missed.
+   */
   Set<Name> kept(Catalog now, Wish wish) {
+    Set<Name> all = new HashSet<>(now.kept());
+    all.removeAll(wish.zones().keySet());
+    all.addAll(seenKept(now, wish));
+    return all;
+  }
+
+  private Set<Name> seenKept(Catalog now, Wish wish) {
     return kept.after(
         now.names(),
         wish.zones().keySet(),

@@ -182,7 +182,17 @@ final class NewZones {
       Optional<ZoneSerial> last = Optional.ofNullable(now.last().get(name));
       if (!parts.local().isSigned(name)) {
         List<ZoneSerial> earlier = Stream.concat(last.stream(), Stream.of(came)).toList();
-        serials.put(name, ZoneSerials.after(earlier, epoch));
+        parts
+            .local()
+            .signOfSigning(name)
+            .ifPresentOrElse(
+                type ->
+                    refused.add(
+                        name,
+                        "it is not signed, and has %s at its apex; sign it, or take the records of DNSSEC out"
+                            .formatted(type),
+                        wish),
+                () -> serials.put(name, ZoneSerials.after(earlier, epoch)));
       } else if (last.isEmpty() || came.isAtLeast(last.get())) {
         serials.put(name, new ZoneSerials.Fixed(came));
       } else {

@@ -205,8 +205,11 @@ final class Wishes {
               + some(now.names()));
     }
     asked.add(now.specs(), wish);
-    Set<Name> unwanted = asked.unwanted(now, wish);
     Set<Name> held = asked.kept(now, wish);
+    if (!held.equals(now.kept())) {
+      now = catalog.become(now, now.keeping(held));
+    }
+    Set<Name> unwanted = asked.unwanted(now, wish);
     unwanted.removeAll(held);
     now = remove(catalog, now, unwanted, wish);
     now = catalog.become(now, now.with(otherRights(now, wish)));

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Changes the cluster file, and waits until the leader has done what it asks for now. */
 final class FileChange {
@@ -17,10 +17,23 @@ final class FileChange {
 
   private final Waiting waiting;
   private final Place place;
+  private final Predicate<ClusterStatus> isInUse;
 
   FileChange(Waiting waiting, Place place) {
+    this(waiting, place, _ -> false);
+  }
+
+  private FileChange(Waiting waiting, Place place, Predicate<ClusterStatus> isInUse) {
     this.waiting = waiting;
     this.place = place;
+    this.isInUse = isInUse;
+  }
+
+  /**
+   * One that is not taken back if clients may use it already: what is refused is somebody else's.
+   */
+  FileChange staysIf(Predicate<ClusterStatus> isInUse) {
+    return new FileChange(waiting, place, isInUse);
   }
 
   /**
@@ -73,11 +86,14 @@ final class FileChange {
       awaitLeader();
     }
     place.edit(edit);
-    Map<String, String> refused = awaitDone().refused();
+    ClusterStatus done = awaitDone();
     for (String zone : zones) {
-      if (refused.containsKey(zone)) {
+      String why = done.refused().get(zone);
+      if (why != null && isInUse.test(done)) {
+        throw OperationFailed.notDone("zone %s is served, and stays; but %s".formatted(zone, why));
+      } else if (why != null) {
         takeBack(undo);
-        throw OperationFailed.refused("zone " + zone + ": " + refused.get(zone));
+        throw OperationFailed.refused("zone " + zone + ": " + why);
       }
     }
   }

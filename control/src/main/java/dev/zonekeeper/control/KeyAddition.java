@@ -106,6 +106,10 @@ public final class KeyAddition {
     if (name.isWild()) {
       throw OperationFailed.refused("a key's name cannot begin with *: to BIND it means all keys");
     }
+    if (name.equals(Name.root)) {
+      throw OperationFailed.refused(
+          "a key cannot have the root's name: BIND's rules for all keys pass it by");
+    }
     if (name.canonicalize().toString().startsWith(OWN)) {
       throw OperationFailed.refused(
           "names that begin with " + OWN + " are for the cluster's own keys; take another");

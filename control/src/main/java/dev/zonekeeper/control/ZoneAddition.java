@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.status.MemberStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ public final class ZoneAddition {
     String id = Ids.next();
     Seed seed = seed(zone, id, file);
     new FileChange(waiting, place)
+        .staysIf(status -> isServed(status, zone.toString(true)))
         .make(
             cluster -> {
               checkNewInFile(cluster, zone);
@@ -124,9 +126,16 @@ public final class ZoneAddition {
     }
   }
 
+  /** Where nobody leads, any member may be the next. */
+  private static boolean isServed(ClusterStatus status, String zone) {
+    List<MemberStatus> asked =
+        status.leader().map(one -> List.of(status.member(one))).orElse(status.members());
+    return asked.stream().anyMatch(member -> member.serials().containsKey(zone));
+  }
+
   /** The new one would take its place, and all its records with it. */
   private static void checkNotServed(ClusterStatus status, String zone) throws OperationFailed {
-    if (status.leader().filter(one -> status.member(one).serials().containsKey(zone)).isPresent()) {
+    if (isServed(status, zone)) {
       throw OperationFailed.refused(
           "zone %s is still served, though the cluster file lacks it; name it there again, or first: zone remove %s"
               .formatted(zone, zone));

@@ -3,6 +3,8 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.core.ZoneSerial;
@@ -291,9 +293,7 @@ final class ChangingZonesTest {
           whole.putArray("keys");
         });
     try {
-      await()
-          .atMost(LocalCluster.HEALING)
-          .until(() -> cluster.zonekeeper("local status").out().contains("zones away at once"));
+      awaitWords("zones away at once");
 
       assertThat(cluster.zonekeeper("zone add", zone).expect(2).err()).contains("is still served");
       cluster.zonekeeper("zone remove", "second." + zone).expect(0);
@@ -333,14 +333,75 @@ final class ChangingZonesTest {
       String leader = status.leader();
       cluster.kill(leader, What.BOTH, Signal.KILL);
       cluster.awaitStatus("another leads", s -> s.leader() != null && !s.leader().equals(leader));
-      await()
-          .atMost(LocalCluster.HEALING)
-          .until(() -> cluster.zonekeeper("local status").out().contains("zones away at once"));
+      awaitWords("zones away at once");
       assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
       cluster.start(leader);
     } finally {
       Files.writeString(file, before);
     }
+  }
+
+  /** named would build its chain of NSEC3, and then refuse all updates and keep all members out. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "TYPE65534 \\# 6 000140000000",
+        "NSEC3PARAM 1 0 0 -",
+        "RRSIG SOA 13 2 300 20370101000000 20200101000000 1 @ AAAA"
+      })
+  void a_zone_that_is_half_signed_is_refused(String record) throws Exception {
+    Path file = zoneFile("@ IN " + record, 1);
+
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("is not signed, and has " + record.split(" ", 2)[0]);
+  }
+
+  /** All that it sees is a file that lacks one zone. */
+  @Test
+  void nor_by_one_that_has_missed_that_file() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    cluster.zonekeeper("zone add", zone).expect(0);
+    cluster.zonekeeper("zone add", "second." + zone).expect(0);
+    cluster.zonekeeper("zone add", "third." + zone).expect(0);
+    write("kept");
+    String away = cluster.awaitWhole().standbys().getFirst();
+    String before = Files.readString(file);
+    JsonNode all = new ObjectMapper().readTree(before).get("zones");
+    cluster.kill(away, What.AGENT, Signal.STOP);
+    try {
+      LocalCluster.edit(
+          file,
+          whole -> {
+            whole.putArray("zones").add(all.get(0));
+            whole.putArray("keys");
+          });
+      awaitWords("zones away at once");
+      LocalCluster.edit(
+          file,
+          whole ->
+              whole
+                  .putArray("zones")
+                  .addAll(
+                      all.valueStream()
+                          .filter(one -> !one.get("name").asText().matches(zone + "[.]?"))
+                          .toList()));
+      awaitWords("the cluster keeps 1.");
+      cluster.kill(away, What.AGENT, Signal.CONT);
+      cluster.awaitWhole();
+      lead(away);
+
+      awaitWords("the cluster keeps 1.");
+      assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
+    } finally {
+      cluster.kill(away, What.AGENT, Signal.CONT);
+      Files.writeString(file, before);
+    }
+  }
+
+  private void awaitWords(String words) {
+    await()
+        .atMost(LocalCluster.HEALING)
+        .untilAsserted(() -> assertThat(cluster.zonekeeper("local status").out()).contains(words));
   }
 
   /** All members died before one of them had seen the wish; no leader after them had the other. */

@@ -50,6 +50,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(30);
   private static final int MAX_UDP = 1232;
 
+  /** BIND's private type for signing that is under way: {@code sig-signing-type}. */
+  private static final int SIGNING_STATE = 65_534;
+
   /** Each is in vain only if an update has come between, and new ones wait meanwhile. */
   private static final int RAISE_TRIES = 50;
 
@@ -240,6 +243,21 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     Message answer = new Message(pool.exchange(query.toWire(), ANSWER_LIMIT));
     return answer.getSection(Section.ANSWER).stream()
         .anyMatch(record -> record instanceof RRSIGRecord && record.getName().equals(zone));
+  }
+
+  /**
+   * A type at the zone's apex by which named takes it for one that it signs, at once or later.
+   * Without keys it then refuses every update, and so a serial of ours.
+   */
+  public Optional<String> signOfSigning(Name zone) throws IOException, InterruptedException {
+    for (int type : List.of(Type.RRSIG, Type.NSEC3PARAM, SIGNING_STATE)) {
+      Message query = Message.newQuery(Record.newRecord(zone, type, DClass.IN));
+      Message answer = new Message(pool.exchange(query.toWire(), ANSWER_LIMIT));
+      if (!answer.getSection(Section.ANSWER).isEmpty()) {
+        return Optional.of(Type.string(type));
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

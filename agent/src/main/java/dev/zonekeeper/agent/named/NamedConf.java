@@ -352,8 +352,8 @@ public final class NamedConf {
     out.append("  update-policy {\n    grant \"").append(AGENT_KEY).append("\" zonesub ANY;\n");
     out.append("    ").append(NOT_FOR_CLIENTS).append('\n');
     for (Grant grant : grants) {
-      if (grant.key().isWild()) {
-        continue; // to BIND it is a pattern, for the keys of others
+      if (grant.key().isWild() || grant.key().equals(Name.root)) {
+        continue; // to BIND one is a pattern, for the keys of others; the other is not among "*"
       }
       out.append("    grant ").append(quoted(grant.key())).append(' ');
       out.append(grant.rule()).append(";\n");

@@ -4,9 +4,8 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ZoneFileName;
 import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -43,7 +43,15 @@ public final class ZoneFiles {
   private static final String FOLDER = "dyn";
   private static final String QUARANTINE = "quarantine";
   private static final String SUFFIX = ".zone";
-  private static final String INCLUDE = "$INCLUDE";
+
+  /**
+   * Another file could change later. And named checks no names that it generates itself: only the
+   * first leader might load them.
+   */
+  private static final Pattern NOT_IN_FULL = Pattern.compile("(?i)[$](INCLUDE|GENERATE)");
+
+  private static final int PART = 8192;
+
   private static final Duration FIRST_POLL = Duration.ofMillis(5);
   private static final Duration LAST_POLL = Duration.ofMillis(160);
 
@@ -280,26 +288,38 @@ public final class ZoneFiles {
    * #beginNoMore}. Durable when {@link #force()} has returned.
    *
    * @param seedFile a zone file whose relative names are relative to the zone
-   * @throws IOException it cannot be copied, or includes another file, which could change later
+   * @throws IOException it cannot be copied, or is not written in full
    */
   public void begin(Name zone, String id, Path seedFile) throws IOException {
     if (!Files.isRegularFile(seedFile)) {
       throw new IOException(seedFile + " is not there, or is no file");
     }
-    try (Stream<String> lines = Files.lines(seedFile, StandardCharsets.ISO_8859_1)) {
-      if (lines.anyMatch(line -> line.regionMatches(true, 0, INCLUDE, 0, INCLUDE.length()))) {
-        throw new IOException(
-            seedFile + " has " + INCLUDE + "; write it in full, with named-checkzone -D");
-      }
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    checkIsInFull(seedFile);
     Path file = workDir.resolve(relative(zone, id));
     if (Files.exists(file) || Files.exists(journal(file))) {
       quarantine(file, zone.toString(), "it was there when the zone began");
     }
     begun.add(file.getFileName().toString());
     copy(seedFile, file);
+  }
+
+  /** Of each line the start alone is kept: a file that is none of a zone may be one line. */
+  private static void checkIsInFull(Path seedFile) throws IOException {
+    try (InputStream in = Files.newInputStream(seedFile)) {
+      StringBuilder start = new StringBuilder();
+      for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
+        for (byte octet : part) {
+          if (octet == '\n' || octet == '\r') {
+            start.setLength(0);
+          } else if (start.length() < "$GENERATE".length()
+              && start.append((char) octet).charAt(0) == '$'
+              && NOT_IN_FULL.matcher(start).matches()) {
+            throw new IOException(
+                "%s has %s; write it in full, with named-checkzone -D".formatted(seedFile, start));
+          }
+        }
+      }
+    }
   }
 
   /** Of the zones that were begun the catalog has those that there will be. */

@@ -59,6 +59,14 @@ class NamedConfTest {
   }
 
   @Test
+  void aKeyWithTheNameOfTheRootGetsNoRightsForWhatIsDeniedToAllPassesItBy() {
+    Grant grant = new Grant(Name.root, "zonesub SSHFP");
+
+    assertThat(render(ZoneRole.PRIMARY, new ZoneSpec(ZONE, List.of(grant), List.of())))
+        .doesNotContain("SSHFP");
+  }
+
+  @Test
   void aKeyWhoseNameIsAPatternToBindGetsNoRightsOfOthers() {
     Grant grant = new Grant(Name.fromConstantString("*.user."), "zonesub ANY");
 

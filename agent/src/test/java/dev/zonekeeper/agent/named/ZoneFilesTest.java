@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 
 class ZoneFilesTest {
@@ -138,11 +140,12 @@ class ZoneFilesTest {
     assertThat(files.exist(zone)).isFalse();
   }
 
-  @Test
-  void aZoneThatIncludesAnotherFileIsRefusedForThatMayChange() throws Exception {
-    Path seed = Files.writeString(folder.resolve("seed"), "$TTL 60\n$include more\n");
+  @ParameterizedTest
+  @CsvSource({"$include, more", "$GENERATE, 1-3 host_$ A 192.0.2.$"})
+  void aSeedThatIsNotWrittenInFullIsRefused(String directive, String rest) throws Exception {
+    Path seed = Files.writeString(folder.resolve("seed"), "$TTL 60\n" + directive + " " + rest);
 
-    assertThatThrownBy(() -> files.begin(ZONE, "7", seed)).hasMessageContaining("$INCLUDE");
+    assertThatThrownBy(() -> files.begin(ZONE, "7", seed)).hasMessageContaining(directive);
     assertThat(files.exist(ZONE)).isFalse();
   }
 

@@ -62,6 +62,17 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
     return with(names.stream().map(name -> zones.get(name).in(stage)).toList());
   }
 
+  /** This with those zones kept, and no others. */
+  public Catalog keeping(Set<Name> names) {
+    return with(
+        zones.values().stream().map(zone -> zone.kept(names.contains(zone.name()))).toList());
+  }
+
+  /** The names of the zones that stay though the cluster file lacks them. */
+  public Set<Name> kept() {
+    return where(CatalogZone::isKept).names();
+  }
+
   /** This without those of these names. */
   public Catalog without(Set<Name> names) {
     return where(zone -> !names.contains(zone.name()));

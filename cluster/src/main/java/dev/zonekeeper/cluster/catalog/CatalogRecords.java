@@ -9,6 +9,7 @@ import dev.zonekeeper.core.ZoneSerials;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +42,7 @@ final class CatalogRecords {
   private static final String STATIC = "static";
   private static final String LAST = "last";
   private static final String LOST = "lost";
+  private static final String KEPT = "kept";
 
   private CatalogRecords() {}
 
@@ -57,6 +59,9 @@ final class CatalogRecords {
       case ZoneSerials.Fixed fixed -> records.add(text(STATIC, label, "" + fixed.serial()));
     }
     zone.lost().ifPresent(lost -> records.add(text(LOST, label, written(lost))));
+    if (zone.isKept()) {
+      records.add(text(KEPT, label, "yes"));
+    }
     Map<Name, Integer> ofKey = new HashMap<>();
     for (Grant grant : spec.grants()) {
       int order = ofKey.merge(grant.key(), 1, Integer::sum);
@@ -136,6 +141,7 @@ final class CatalogRecords {
     Map<String, Set<Name>> transferKeys = new HashMap<>();
     Map<String, ZoneSerials> serials = new HashMap<>();
     Map<String, CatalogZone.Lost> lost = new HashMap<>();
+    Set<String> kept = new HashSet<>();
     for (Record record : records) {
       int labels = labels(record);
       if (record instanceof PTRRecord pointer && labels == 2) {
@@ -164,6 +170,7 @@ final class CatalogRecords {
           case STATIC ->
               serials.put(label, new ZoneSerials.Fixed(new ZoneSerial(Long.parseLong(value))));
           case LOST -> lost.put(label, lost(value));
+          case KEPT -> kept.add(label);
           default -> {} // of a later version
         }
       }
@@ -179,7 +186,8 @@ final class CatalogRecords {
                     List.copyOf(grants.getOrDefault(label, Map.of()).values()),
                     transferKeys.getOrDefault(label, Set.of()).stream().sorted().toList()),
                 zone.stage(),
-                Optional.ofNullable(lost.get(label)))));
+                Optional.ofNullable(lost.get(label)),
+                kept.contains(label))));
     return zones;
   }
 

@@ -12,8 +12,10 @@ import org.xbill.DNS.Name;
  * @param stage how far it is on its way in, or out
  * @param lost who may have its last state, if a leader has had to do without it; empty for any
  *     other zone, which all have that are in sync
+ * @param isKept whether it stays though the cluster file lacks it: a file took most zones away at
+ *     once
  */
-public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost) {
+public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost, boolean isKept) {
   /**
    * A zone that a leader did without. The copies of other members may be older.
    *
@@ -29,7 +31,7 @@ public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost) {
 
   /** One that every member in sync has. */
   public CatalogZone(ZoneSpec spec, Stage stage) {
-    this(spec, stage, Optional.empty());
+    this(spec, stage, Optional.empty(), false);
   }
 
   /** Every zone goes through these, one after the other. */
@@ -63,22 +65,27 @@ public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost) {
 
   /** The same in another stage. */
   public CatalogZone in(Stage next) {
-    return new CatalogZone(spec, next, lost);
+    return new CatalogZone(spec, next, lost, isKept);
   }
 
   /** The same with other rights, or other serials. */
   public CatalogZone with(ZoneSpec next) {
-    return new CatalogZone(next, stage, lost);
+    return new CatalogZone(next, stage, lost, isKept);
   }
 
   /** The same, which a leader does without. */
   public CatalogZone lost(Lost to) {
-    return new CatalogZone(spec, stage, Optional.of(to));
+    return new CatalogZone(spec, stage, Optional.of(to), isKept);
   }
 
   /** The same, which all have again that are in sync. */
   public CatalogZone found() {
-    return new CatalogZone(spec, stage);
+    return new CatalogZone(spec, stage, Optional.empty(), isKept);
+  }
+
+  /** The same, which stays though the cluster file lacks it, or does not. */
+  public CatalogZone kept(boolean stays) {
+    return new CatalogZone(spec, stage, lost, stays);
   }
 
   /**

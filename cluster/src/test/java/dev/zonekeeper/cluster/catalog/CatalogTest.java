@@ -71,6 +71,15 @@ class CatalogTest {
     assertThat(written(served, lost, served)).isEqualTo(served);
   }
 
+  @Test
+  void aZoneThatIsKeptIsReadAsSuchUntilItIsNoMore() {
+    Catalog served = Catalog.of(List.of(zone(ORG, 0, Stage.SERVED), zone(NET, 0, Stage.SERVED)));
+    Catalog kept = served.keeping(Set.of(ORG));
+
+    assertThat(written(served, kept).kept()).containsExactly(ORG);
+    assertThat(written(served, kept, served)).isEqualTo(served);
+  }
+
   /** An earlier version serves the zone, and leaves the record as it is. */
   @Test
   void aCopyThatSomebodyHasLedSinceIsWhole() {
