@@ -86,13 +86,17 @@ Forget ==
   /\ removed' = removed \cup {Id}
   /\ UNCHANGED <<leader, term, inSync, made, acked>>
 
+(* Those who have the zone as a new one confirm its updates, too, and would give it up. *)
+TakesUpdates ==
+  Stage = "served" /\ (HasCommitted \/ Mistake = "writes before the catalog is committed")
+
 Write ==
-  /\ Stage = "served" /\ HasCommitted /\ file[leader][Id] # Absent
+  /\ TakesUpdates /\ file[leader][Id] # Absent
   /\ file' = [file EXCEPT ![leader][Id] = @ \cup {Id}]
   /\ UNCHANGED <<leader, term, inSync, catalog, made, acked, removed>>
 
 Acknowledge ==
-  /\ Stage = "served" /\ HasCommitted
+  /\ TakesUpdates
   /\ \A m \in inSync : Id \in file[m][Id]
   /\ acked' = acked \cup {Id}
   /\ UNCHANGED <<leader, term, inSync, catalog, file, made, removed>>

@@ -52,6 +52,7 @@ class ModelTest {
     "recovers-by-its-own-file, MayLeadHoldsAll",
     "recovers-without-newcomers, MayLeadHoldsAll",
     "removes-at-once, ZonesKeepTheirUpdates",
+    "writes-by-an-uncommitted-catalog, ZonesKeepTheirUpdates",
     "removes-without-a-witness, AckedSafe",
     "runs-into-the-next-epoch, SerialUnique",
     "serials-without-epochs, SerialUnique",
