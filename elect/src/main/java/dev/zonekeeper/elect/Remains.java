@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A program and all that has come of it, for when the shell does not end them. They are known by
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Remains {
   private static final long STOP_MILLIS = 200;
+  private static final int STOPS = 2;
 
   /** The program's number, which its process group has, too. */
   private final long program;
@@ -33,7 +35,7 @@ final class Remains {
   /** A child with a session of its own and an empty environment is known while it has parents. */
   private final Set<ProcessHandle> seen = new HashSet<>();
 
-  private boolean isStopped;
+  private final Set<ProcessHandle> stopped = new HashSet<>();
 
   /**
    * What proc_pid_stat(5) says of a process.
@@ -83,22 +85,27 @@ final class Remains {
 
   /** Kills all of it, and returns whether any was there. */
   boolean kill() throws InterruptedException {
-    stop();
+    if (stopped.isEmpty()) {
+      stop(Stream.of(-program));
+    }
     List<ProcessHandle> all = all();
+    for (int left = STOPS; left > 0 && stopped.addAll(all); left--) {
+      seen.addAll(all);
+      stop(all.stream().map(ProcessHandle::pid));
+      all = all();
+    }
     seen.addAll(all);
     all.forEach(ProcessHandle::destroyForcibly);
     return !all.isEmpty();
   }
 
-  /** Or it starts others while it is looked at. Java knows no such signal. */
-  private void stop() throws InterruptedException {
-    if (isStopped) {
-      return;
-    }
-    isStopped = true;
+  /** Or they start others while they are looked at. Java knows no such signal. */
+  private static void stop(Stream<Long> pids) throws InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("bash", "-c", "kill -STOP -- \"$@\" 2>&-", "bash"));
+    pids.map(String::valueOf).forEach(command::add);
     try {
-      Process stop = new ProcessBuilder("bash", "-c", "kill -STOP -- -" + program).start();
-      boolean _ = stop.waitFor(STOP_MILLIS, TimeUnit.MILLISECONDS);
+      boolean _ = new ProcessBuilder(command).start().waitFor(STOP_MILLIS, TimeUnit.MILLISECONDS);
     } catch (IOException | OutOfMemoryError noMoreProcesses) {
       // Then the program cannot start any, either.
     }

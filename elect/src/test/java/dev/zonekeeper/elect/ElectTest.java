@@ -324,6 +324,25 @@ class ElectTest {
     awaitStory("b leads");
   }
 
+  @Test
+  void so_is_one_of_a_helper_that_a_script_has_left_in_the_background() throws Exception {
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9>lock; flock -n 9 || { echo "$NAME found another one" >>trouble; exit 9; }
+        ( (setsid env -i /bin/bash -c 'echo >job; exec /bin/sleep 60'; echo never) &)
+        until [ -e job ]; do sleep 0.05; done
+        echo "$NAME leads $ZONEKEEPER_TERM" >>story
+        sleep 600
+        """);
+    Replica a = start("a");
+    awaitStory("a leads");
+    start("b");
+
+    Replica.signal(a.shell(), "TERM");
+    awaitStory("b leads");
+  }
+
   /** A scheduler that crashes leaves its jobs to nobody. */
   @Test
   void a_job_is_ended_though_its_parent_has_ended_by_itself() throws Exception {
@@ -561,9 +580,14 @@ class ElectTest {
     Replica a = start("a", "--dir", files.toString());
     await().atMost(SOON).until(() -> Files.exists(files.resolve("ready")));
 
+    ProcessHandle java = a.java();
+
     Replica.signal(a.shell(), signal);
 
-    await().atMost(SOON).untilAsserted(() -> assertThat(files).isEmptyDirectory());
+    await("Java has given the lease back")
+        .atMost(SOON)
+        .until(() -> java.info().command().isEmpty());
+    assertThat(files).isEmptyDirectory();
   }
 
   @Test
