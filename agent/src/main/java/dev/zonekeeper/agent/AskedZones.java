@@ -1,12 +1,12 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.cluster.catalog.Catalog;
-import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 
@@ -18,59 +18,76 @@ import org.xbill.DNS.Name;
 final class AskedZones {
   private record Asked(Name zone, String id) {}
 
-  private final Set<Asked> asked = ConcurrentHashMap.newKeySet();
+  private final Set<Asked> asked = new HashSet<>();
   private final KeptZones kept = new KeptZones();
+  private final Supplier<Wish> current;
   private int revision;
 
+  /**
+   * What the file of now does to the zones.
+   *
+   * @param gone those that it takes away
+   * @param kept those that stay though it does: see {@link KeptZones}
+   */
+  record Verdict(Wish wish, Set<Name> gone, Set<Name> kept) {}
+
+  /**
+   * @param current asked in each step: a file that was read before a wait may be an old one
+   */
+  AskedZones(Supplier<Wish> current) {
+    this.current = current;
+  }
+
   /** Takes note of those among the zones that are asked for. */
-  void add(Collection<ZoneSpec> zones, Wish wish) {
+  synchronized void add(Collection<ZoneSpec> zones) {
+    add(zones, current.get());
+  }
+
+  /** Takes note of zones that are made for a file, whatever has come after it. */
+  synchronized void add(Collection<ZoneSpec> zones, Wish wish) {
     zones.stream()
         .filter(wish::isFor)
         .forEach(zone -> asked.add(new Asked(zone.zone(), zone.id())));
   }
 
   /**
-   * Takes note of the next file. One that says nothing, or that a rollback has brought back, does
-   * not mean to take zones away. Nor do those that follow it, for they may be made from it.
+   * Takes note of the file. One that says nothing, or that a rollback has brought back, does not
+   * mean to take zones away. Nor do those that follow it, for they may be made from it.
    */
-  synchronized void next(Wish wish, Catalog now) {
-    if (wish.saysNothing()) {
-      asked.clear();
-    } else if (wish.file().revision() < revision) {
-      asked.removeIf(zone -> !wish.zones().containsKey(zone.zone()));
+  synchronized Verdict judge(Catalog now) {
+    Wish wish = current.get();
+    Set<Name> mine = asked.stream().map(Asked::zone).collect(Collectors.toSet());
+    if (wish.saysNothing() || wish.file().revision() < revision) {
+      kept.addAll(
+          names(now, zone -> mine.contains(zone.zone()) && !wish.zones().containsKey(zone.zone())));
     }
     revision = wish.file().revision();
-    seenKept(now, wish);
+    // Another zone of its name is not one that was kept, named again.
+    Set<Name> marked = now.kept();
+    Set<Name> stay =
+        names(
+            now,
+            zone ->
+                !wish.isFor(zone) && (marked.contains(zone.zone()) || kept.contains(zone.zone())));
+    Set<Name> named = new HashSet<>(wish.zones().keySet());
+    named.removeAll(stay);
+    stay.addAll(kept.after(now.names(), named, mine));
+    // None is given up for another of its name that could not begin: its seed may be long gone.
+    Set<Name> gone =
+        names(
+            now,
+            zone ->
+                !wish.isFor(zone)
+                    && !wish.lacksSeedOf(zone.zone())
+                    && asked.contains(new Asked(zone.zone(), zone.id())));
+    gone.removeAll(stay);
+    return new Verdict(wish, gone, stay);
   }
 
-  /**
-   * Zones that were asked for once, and are no more. None is given up for another of its name that
-   * could not begin: its seed may be long gone.
-   */
-  Set<Name> unwanted(Catalog now, Wish wish) {
-    return now.zones().values().stream()
-        .map(CatalogZone::spec)
-        .filter(zone -> !wish.isFor(zone) && !wish.lacksSeedOf(zone.zone()))
-        .filter(zone -> asked.contains(new Asked(zone.zone(), zone.id())))
+  private static Set<Name> names(Catalog catalog, Predicate<ZoneSpec> which) {
+    return catalog.specs().stream()
+        .filter(which)
         .map(ZoneSpec::zone)
-        .collect(Collectors.toSet());
-  }
-
-  /**
-   * Those that stay though the file takes them away: see {@link KeptZones}. The catalog tells of
-   * files that this member has missed.
-   */
-  Set<Name> kept(Catalog now, Wish wish) {
-    Set<Name> all = new HashSet<>(now.kept());
-    all.removeAll(wish.zones().keySet());
-    all.addAll(seenKept(now, wish));
-    return all;
-  }
-
-  private Set<Name> seenKept(Catalog now, Wish wish) {
-    return kept.after(
-        now.names(),
-        wish.zones().keySet(),
-        asked.stream().map(Asked::zone).collect(Collectors.toSet()));
+        .collect(Collectors.toCollection(HashSet::new));
   }
 }

@@ -52,6 +52,7 @@ final class CatalogWriter {
     desk.awaitHeld(ZoneSpec.CATALOG, HELD);
     Catalog now = zones.read();
     head = zones.readAt();
+    desk.awaitCommitted(ZoneSpec.CATALOG, head.getSerial()); // named may have done one more, late
     return become(now, now.settled(epoch()));
   }
 

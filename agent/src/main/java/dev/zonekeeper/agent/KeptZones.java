@@ -18,6 +18,15 @@ final class KeptZones {
   /** What the file lacked when it took nothing away: these do not count as taken with the next. */
   private final Set<Name> leftOver = new HashSet<>();
 
+  /** These stay for another reason. */
+  synchronized void addAll(Set<Name> zones) {
+    kept.addAll(zones);
+  }
+
+  synchronized boolean contains(Name zone) {
+    return kept.contains(zone);
+  }
+
   /**
    * Takes note of a file.
    *

@@ -31,6 +31,11 @@ record LateTermEvents(Late<PrimaryMember> hands) implements TermEvents {
   }
 
   @Override
+  public void catalogIsRefused() {
+    hands.get().ifPresent(PrimaryMember::catalogIsRefused);
+  }
+
+  @Override
   public void epochWanted(long atLeast) {
     hands.get().ifPresent(h -> h.epochWanted(atLeast));
   }

@@ -21,6 +21,9 @@ final class OwnCondition {
   private static final long LEAST_ROOM = 1 << 20;
   private static final int BLOCK = 4096;
 
+  /** If all members are like that, the lead goes round no faster. */
+  private static final Duration UNFIT = Duration.ofMinutes(1);
+
   private final MemberParts parts;
   private final NamedKeeper named;
   private final Consumer<Event> election;
@@ -28,6 +31,7 @@ final class OwnCondition {
   private volatile boolean isWhole;
   private volatile boolean isCurrent;
   private volatile boolean hasRoom = true;
+  private volatile long fitFrom = System.nanoTime();
   private Optional<Long> progress = Optional.empty();
   private Event.LocalState reported = new Event.LocalState(false, false, false, Optional.empty());
 
@@ -40,6 +44,11 @@ final class OwnCondition {
   /** The data folder could be written, or not. */
   void diskFails(boolean fails) {
     diskFails = fails;
+  }
+
+  /** named does not write what a leader has to: another member shall lead, if one can. */
+  void cannotLead() {
+    fitFrom = System.nanoTime() + UNFIT.toNanos();
   }
 
   /** It is known that named could load all that this member had. */
@@ -63,7 +72,8 @@ final class OwnCondition {
   /** Reports, if anything has changed. */
   synchronized void report() {
     try {
-      boolean healthy = named.isHealthy() && !diskFails && hasRoom;
+      boolean healthy =
+          named.isHealthy() && !diskFails && hasRoom && System.nanoTime() - fitFrom >= 0;
       Event.LocalState now =
           new Event.LocalState(
               healthy,

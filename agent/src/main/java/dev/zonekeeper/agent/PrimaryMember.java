@@ -520,6 +520,11 @@ final class PrimaryMember
   }
 
   @Override
+  public void catalogIsRefused() {
+    condition.cannotLead();
+  }
+
+  @Override
   public void epochWanted(long atLeast) {
     election.post(new Event.EpochWanted(atLeast));
   }

@@ -68,13 +68,17 @@ final class Wishes {
   private final CommitDesk desk;
   private final Leader leader;
   private final Semaphore news = new Semaphore(0);
-  private final AskedZones asked = new AskedZones();
+  private final AskedZones asked = new AskedZones(this::wish);
   private final RefusedZones refused;
 
   private boolean areAllBack = true;
   private boolean areMoreToMake;
 
   private volatile Wish last;
+
+  /** The zones that the file asks for and that were there when it was looked at last. */
+  private volatile Set<String> served = Set.of();
+
   private volatile String carriedOut = "";
   private volatile String waitsFor;
 
@@ -89,16 +93,14 @@ final class Wishes {
 
   /** This member begins to lead, or the cluster file has changed. */
   void haveChanged() {
-    Wish wish = wish();
-    asked.next(wish, zones.shown());
-    refused.keepThoseOf(wish);
+    refused.keepThoseOf(asked.judge(zones.shown()).wish());
     expect();
     news.release();
   }
 
   /** This member has those zones now. */
   void has(Catalog zones) {
-    asked.add(zones.specs(), wish());
+    asked.add(zones.specs());
   }
 
   @SuppressWarnings("ReferenceEquality") // another object whenever it changes
@@ -128,7 +130,8 @@ final class Wishes {
   ClusterFileStatus status() {
     String done = carriedOut; // first: what was refused by then is known
     Map<String, String> why = refused.reasons();
-    return new ClusterFileStatus(done, waitsFor, why);
+    return new ClusterFileStatus(
+        done, waitsFor, why, why.keySet().stream().filter(served::contains).toList());
   }
 
   /** Goes on until interrupted. */
@@ -147,15 +150,14 @@ final class Wishes {
 
   private boolean isCarriedOut() throws InterruptedException {
     try {
-      Wish wish = wish();
-      Set<Name> held = carryOut(wish);
+      AskedZones.Verdict done = carryOut();
       expect();
-      tellOf(held);
+      tellOf(done.kept());
       if (areMoreToMake) {
         news.release();
         return false;
       }
-      carriedOut = wish.file().digest();
+      carriedOut = done.wish().file().digest();
       return areAllBack;
     } catch (NotCommittedException | IOException e) {
       if (isNews(e)) {
@@ -178,7 +180,7 @@ final class Wishes {
     waitsFor =
         held.isEmpty()
             ? null
-            : "the cluster file took most zones away at once; the cluster keeps %d. If that was meant, remove them one by one: %s"
+            : "the cluster file took most zones away at once, or is an older one; the cluster keeps %d. If that was meant, remove them one by one: %s"
                 .formatted(held.size(), some(held));
     if (waitsFor != null && !waitsFor.equals(before)) {
       LOG.error("{}", waitsFor);
@@ -192,29 +194,31 @@ final class Wishes {
     return !waitsFor.equals(before);
   }
 
-  /** Returns the zones that stay though the file takes them away. */
-  private Set<Name> carryOut(Wish wish)
+  private AskedZones.Verdict carryOut()
       throws NotMeant, NotCommittedException, IOException, BadConfiguration, InterruptedException {
-    asked.next(wish, zones.shown());
     var catalog = new CatalogWriter(parts, zones, desk, leader);
     Catalog now = bringBack(catalog, catalog.begin());
+    asked.add(now.specs());
+    AskedZones.Verdict verdict = asked.judge(now);
+    Wish wish = verdict.wish();
     refused.keepThoseOf(wish);
+    if (!verdict.kept().equals(now.kept())) {
+      now = catalog.become(now, now.keeping(verdict.kept()));
+    }
     if (wish.saysNothing() && !now.zones().isEmpty()) {
       throw new NotMeant(
           "the cluster file names neither zones nor keys any more; the cluster keeps both: "
               + some(now.names()));
     }
-    asked.add(now.specs(), wish);
-    Set<Name> held = asked.kept(now, wish);
-    if (!held.equals(now.kept())) {
-      now = catalog.become(now, now.keeping(held));
-    }
-    Set<Name> unwanted = asked.unwanted(now, wish);
-    unwanted.removeAll(held);
-    now = remove(catalog, now, unwanted, wish);
+    now = remove(catalog, now, verdict.gone(), wish);
+    served =
+        now.specs().stream()
+            .filter(wish::isFor)
+            .map(zone -> zone.zone().toString(true))
+            .collect(Collectors.toSet());
     now = catalog.become(now, now.with(otherRights(now, wish)));
     areMoreToMake = new NewZones(parts, named, desk, catalog, asked, refused).makeSome(now, wish);
-    return held;
+    return verdict;
   }
 
   /** Clients see a zone that leaders had to do without when all that are in sync have it again. */

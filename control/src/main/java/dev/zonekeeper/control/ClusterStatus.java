@@ -214,6 +214,11 @@ public record ClusterStatus(
     return carriedOut().map(ClusterFileStatus::refused).orElse(Map.of());
   }
 
+  /** Those of {@link #refused} that are there: only rights in them are refused. */
+  List<String> servedAllTheSame() {
+    return carriedOut().map(ClusterFileStatus::servedAllTheSame).orElse(List.of());
+  }
+
   /** Why nobody does what the cluster file asks for, or not yet, in a sentence. */
   public Optional<String> waitsFor() {
     return notUsed.or(() -> carriedOut().map(ClusterFileStatus::waitsFor));

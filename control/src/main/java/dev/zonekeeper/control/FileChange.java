@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 
 /** Changes the cluster file, and waits until the leader has done what it asks for now. */
 final class FileChange {
@@ -17,23 +16,21 @@ final class FileChange {
 
   private final Waiting waiting;
   private final Place place;
-  private final Predicate<ClusterStatus> isInUse;
+  private final boolean makesZone;
 
   FileChange(Waiting waiting, Place place) {
-    this(waiting, place, _ -> false);
+    this(waiting, place, false);
   }
 
-  private FileChange(Waiting waiting, Place place, Predicate<ClusterStatus> isInUse) {
+  private FileChange(Waiting waiting, Place place, boolean makesZone) {
     this.waiting = waiting;
     this.place = place;
-    this.isInUse = isInUse;
+    this.makesZone = makesZone;
   }
 
-  /**
-   * One that is not taken back if clients may use it already: what is refused is somebody else's.
-   */
-  FileChange staysIf(Predicate<ClusterStatus> isInUse) {
-    return new FileChange(waiting, place, isInUse);
+  /** One that makes a zone. That is not taken back once clients can use it, whatever is refused. */
+  static FileChange makingZone(Waiting waiting, Place place) {
+    return new FileChange(waiting, place, true);
   }
 
   /**
@@ -89,7 +86,7 @@ final class FileChange {
     ClusterStatus done = awaitDone();
     for (String zone : zones) {
       String why = done.refused().get(zone);
-      if (why != null && isInUse.test(done)) {
+      if (why != null && makesZone && done.servedAllTheSame().contains(zone)) {
         throw OperationFailed.notDone("zone %s is served, and stays; but %s".formatted(zone, why));
       } else if (why != null) {
         takeBack(undo);

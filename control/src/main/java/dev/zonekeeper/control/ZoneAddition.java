@@ -53,8 +53,7 @@ public final class ZoneAddition {
     Optional<ClusterFile.Key> writer = writer(place.cluster(), key);
     String id = Ids.next();
     Seed seed = seed(zone, id, file);
-    new FileChange(waiting, place)
-        .staysIf(status -> isServed(status, zone.toString(true)))
+    FileChange.makingZone(waiting, place)
         .make(
             cluster -> {
               checkNewInFile(cluster, zone);

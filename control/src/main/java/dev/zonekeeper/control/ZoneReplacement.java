@@ -40,7 +40,7 @@ public final class ZoneReplacement {
             .zone(zone)
             .orElseThrow(() -> OperationFailed.refused("no zone " + text + " to replace"));
     ZoneSerial has = serialOf(before, text);
-    FileChange change = new FileChange(waiting, place);
+    FileChange change = FileChange.makingZone(waiting, place);
     change.awaitLeader();
     String id = Ids.next();
     Path checked = Files.createTempFile("zonekeeper-", ".zone");

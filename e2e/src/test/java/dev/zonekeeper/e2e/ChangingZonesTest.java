@@ -345,7 +345,7 @@ final class ChangingZonesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "TYPE65534 \\# 6 000140000000",
+        "TYPE65534 \\# 5 0D12340001",
         "NSEC3PARAM 1 0 0 -",
         "RRSIG SOA 13 2 300 20370101000000 20200101000000 1 @ AAAA"
       })

@@ -36,6 +36,9 @@ public final class CommitDesk implements Commits {
   private static final int RAISED_AT_A_TIME = 4;
   private static final Duration RAISE_AGAIN = Duration.ofMillis(500);
 
+  /** After so many in one epoch named will not raise the catalog later, either. */
+  private static final int REFUSALS = 5;
+
   /** So many zones a member is told of at a time when a term begins. */
   private static final int FIRST_NEWS = 32;
 
@@ -87,6 +90,8 @@ public final class CommitDesk implements Commits {
   private volatile Set<Name> hidden = Set.of();
   private boolean admits = true;
 
+  private final AtomicInteger catalogRefusals = new AtomicInteger();
+
   /** How many zones have been made until now. */
   private final AtomicInteger begun = new AtomicInteger();
 
@@ -117,6 +122,7 @@ public final class CommitDesk implements Commits {
    */
   public synchronized void open(long newEpoch) {
     epoch = Optional.of(newEpoch);
+    catalogRefusals.set(0);
     // The catalog first: updates of all others wait for it.
     List<ZoneCommitter> all = new ArrayList<>(zones.values());
     all.sort(Comparator.comparing(z -> !z.zone().equals(ZoneSpec.CATALOG)));
@@ -495,6 +501,11 @@ public final class CommitDesk implements Commits {
       return true;
     } catch (NotCommittedException e) {
       LOG.info("zone {} is not raised yet: {}", zone.zone(), e.getMessage());
+      if (zone.zone().equals(ZoneSpec.CATALOG)
+          && e.getCause() instanceof SerialRefusedException
+          && catalogRefusals.incrementAndGet() >= REFUSALS) {
+        events.catalogIsRefused();
+      }
       return false;
     }
   }

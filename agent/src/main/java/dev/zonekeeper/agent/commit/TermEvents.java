@@ -20,6 +20,9 @@ public interface TermEvents {
   /** Somebody knows of a higher epoch than ours. */
   void higherEpoch(long epoch);
 
+  /** named refuses to change the catalog, so this member can take no update in any zone. */
+  void catalogIsRefused();
+
   /** Serials need an epoch of at least this. */
   void epochWanted(long atLeast);
 }

@@ -248,10 +248,13 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
 
   /** Blocks until a serial of this epoch is committed, and with it all that the term began with. */
   void awaitFirstCommit() throws NotCommittedException, InterruptedException {
-    if (committed().isEmpty()) {
-      raise(System.nanoTime() + desk.settings().waitLimit().toNanos());
-      awaitCommitted(
-          head().orElseThrow(() -> new NotCommittedException("another epoch has begun")).value());
+    long deadline = System.nanoTime() + desk.settings().waitLimit().toNanos();
+    while (committed().isEmpty()) {
+      raise(deadline);
+      Optional<ZoneSerial> head = head();
+      if (head.isPresent()) {
+        awaitCommitted(head.get().value());
+      }
     }
   }
 

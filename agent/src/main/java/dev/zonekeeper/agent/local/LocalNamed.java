@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.local;
 
 import dev.zonekeeper.agent.batch.NamedZones;
+import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.agent.named.NameServer;
@@ -195,7 +196,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
         return;
       }
       if (rcode != Rcode.NXRRSET) {
-        throw new IOException("named answers " + Rcode.string(rcode));
+        throw new SerialRefusedException("named answers " + Rcode.string(rcode));
       }
       before = presentSoa(zone);
     }
@@ -250,7 +251,8 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
    * Without keys it then refuses every update, and so a serial of ours.
    */
   public Optional<String> signOfSigning(Name zone) throws IOException, InterruptedException {
-    for (int type : List.of(Type.RRSIG, Type.NSEC3PARAM, SIGNING_STATE)) {
+    // In this order: named may be turning the first into the others just now.
+    for (int type : List.of(SIGNING_STATE, Type.NSEC3PARAM, Type.RRSIG)) {
       Message query = Message.newQuery(Record.newRecord(zone, type, DClass.IN));
       Message answer = new Message(pool.exchange(query.toWire(), ANSWER_LIMIT));
       if (!answer.getSection(Section.ANSWER).isEmpty()) {

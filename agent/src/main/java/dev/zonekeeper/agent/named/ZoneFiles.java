@@ -309,7 +309,7 @@ public final class ZoneFiles {
       StringBuilder start = new StringBuilder();
       for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
         for (byte octet : part) {
-          if (octet == '\n' || octet == '\r') {
+          if (octet == '\n' || octet == '\r' || (octet == '"' && start.isEmpty())) {
             start.setLength(0);
           } else if (start.length() < "$GENERATE".length()
               && start.append((char) octet).charAt(0) == '$'

@@ -57,6 +57,7 @@ final class CommitDeskTest {
   private final Queue<Long> higherEpochs = new ConcurrentLinkedQueue<>();
   private final Queue<Long> wantedEpochs = new ConcurrentLinkedQueue<>();
   private final AtomicReference<String> answered = new AtomicReference<>("");
+  private final AtomicBoolean isCatalogRefused = new AtomicBoolean();
   private final AtomicInteger asked = new AtomicInteger();
   private final FakeZone zone = new FakeZone();
   private volatile MemberLink member =
@@ -129,6 +130,16 @@ final class CommitDeskTest {
     lacksCatalog.set(false);
     await().until(update::isDone);
     update.get().close();
+  }
+
+  @Test
+  void a_leader_whose_named_does_not_raise_the_catalog_says_so() {
+    zone.serial.set(ZoneSerial.firstOf(EPOCH - 1).value());
+    zone.failures.set(Integer.MAX_VALUE);
+    desk.zones(List.of(spec(ZoneSpec.CATALOG, 0)), Set.of(), Set.of());
+    desk.open(EPOCH);
+
+    await().atMost(Duration.ofMinutes(1)).untilTrue(isCatalogRefused);
   }
 
   /** named may have got the zone before it came to the update. */
@@ -700,7 +711,7 @@ final class CommitDeskTest {
     @Override
     public void raise(Name zone, SOARecord now, long to) throws IOException {
       if (failures.getAndDecrement() > 0) {
-        throw new IOException("named is busy");
+        throw new SerialRefusedException("named answers SERVFAIL");
       }
       serial.set(to);
     }
@@ -730,6 +741,11 @@ final class CommitDeskTest {
     @Override
     public void higherEpoch(long epoch) {
       higherEpochs.add(epoch);
+    }
+
+    @Override
+    public void catalogIsRefused() {
+      isCatalogRefused.set(true);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.zonekeeper.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,12 +14,19 @@ import java.util.TreeMap;
  *     none in this term
  * @param waitsFor why it is not further, or null
  * @param refused what cannot be done, by zone, and why
+ * @param servedAllTheSame those of them that are there, and of which only rights are refused
  */
 @JsonPropertyOrder(alphabetic = false)
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record ClusterFileStatus(String carriedOut, String waitsFor, Map<String, String> refused) {
-  /** Takes a copy of the map. */
+public record ClusterFileStatus(
+    String carriedOut,
+    String waitsFor,
+    Map<String, String> refused,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> servedAllTheSame) {
+  /** Takes copies. */
   public ClusterFileStatus {
     refused = new TreeMap<>(refused);
+    servedAllTheSame =
+        servedAllTheSame == null ? List.of() : List.copyOf(servedAllTheSame); // an earlier version
   }
 }

@@ -46,7 +46,8 @@ class MemberStatusTest {
             Map.of("example.org", "line 7: bad owner name"),
             Map.of("example.org", List.of("primary-1")),
             Map.of("example.com", 196611L),
-            new ClusterFileStatus("0123", "named", Map.of("bad.example", "named refuses it")),
+            new ClusterFileStatus(
+                "0123", "named", Map.of("bad.example", "named refuses it"), List.of()),
             List.of(new HeldBack("key dhcp.", "transfers", "has the most")),
             0L);
 
