@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,15 +22,21 @@ final class AskedZones {
   private final Set<Asked> asked = new HashSet<>();
   private final KeptZones kept = new KeptZones();
   private final Supplier<Wish> current;
+
+  /** Zones that this member has seen a file lack, for as long as they may be marked as kept. */
+  private final Set<Name> lacked = new HashSet<>();
+
   private int revision;
+  private int highestRevision;
 
   /**
    * What the file of now does to the zones.
    *
    * @param gone those that it takes away
    * @param kept those that stay though it does: see {@link KeptZones}
+   * @param marks what the catalog shall say of kept zones
    */
-  record Verdict(Wish wish, Set<Name> gone, Set<Name> kept) {}
+  record Verdict(Wish wish, Set<Name> gone, Set<Name> kept, Map<Name, Integer> marks) {}
 
   /**
    * @param current asked in each step: a file that was read before a wait may be an old one
@@ -62,8 +69,9 @@ final class AskedZones {
           names(now, zone -> mine.contains(zone.zone()) && !wish.zones().containsKey(zone.zone())));
     }
     revision = wish.file().revision();
+    highestRevision = Math.max(highestRevision, revision);
     // Another zone of its name is not one that was kept, named again.
-    Set<Name> marked = now.kept();
+    Set<Name> marked = now.kept().keySet();
     Set<Name> stay =
         names(
             now,
@@ -81,7 +89,23 @@ final class AskedZones {
                     && !wish.lacksSeedOf(zone.zone())
                     && asked.contains(new Asked(zone.zone(), zone.id())));
     gone.removeAll(stay);
-    return new Verdict(wish, gone, stay);
+    return new Verdict(wish, gone, stay, marks(now, wish, stay));
+  }
+
+  /** A mark goes with a file that names the zone again, not with one that still does. */
+  private Map<Name, Integer> marks(Catalog now, Wish wish, Set<Name> stay) {
+    Map<Name, Integer> marks = now.kept();
+    lacked.retainAll(marks.keySet());
+    lacked.addAll(names(now, zone -> !wish.isFor(zone)));
+    marks
+        .entrySet()
+        .removeIf(mark ->
+            !stay.contains(mark.getKey())
+                && (mark.getValue() == 0
+                    || revision > mark.getValue()
+                    || lacked.contains(mark.getKey())));
+    stay.forEach(zone -> marks.putIfAbsent(zone, highestRevision));
+    return marks;
   }
 
   private static Set<Name> names(Catalog catalog, Predicate<ZoneSpec> which) {

@@ -48,6 +48,7 @@ final class CatalogWriter {
    */
   Catalog begin()
       throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
+    zones.doWithoutRefused(leader::inSync);
     sayWhoHolds();
     desk.awaitHeld(ZoneSpec.CATALOG, HELD);
     Catalog now = zones.read();

@@ -44,7 +44,7 @@ final class KeptZones {
     taken.removeAll(leftOver);
     if (Collections.disjoint(taken, asked)) {
       leftOver.addAll(taken);
-    } else if (taken.size() >= FEW && taken.size() > present.size() / 2) {
+    } else if (taken.size() >= FEW && taken.size() > (present.size() - kept.size()) / 2) {
       kept.addAll(taken);
     }
     return Set.copyOf(kept);

@@ -36,6 +36,11 @@ record LateTermEvents(Late<PrimaryMember> hands) implements TermEvents {
   }
 
   @Override
+  public void zoneIsRefused() {
+    hands.get().ifPresent(PrimaryMember::zoneIsRefused);
+  }
+
+  @Override
   public void epochWanted(long atLeast) {
     hands.get().ifPresent(h -> h.epochWanted(atLeast));
   }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -65,7 +66,12 @@ final class MemberZones {
    * @param id which one of its name
    * @param lastHeldBy the members that may have its last state
    */
-  record Lacking(String id, String why, Set<MemberId> lastHeldBy) {}
+  record Lacking(String id, String why, Set<MemberId> lastHeldBy) {
+    static Lacking of(CatalogZone zone, String why, Set<MemberId> inSync) {
+      return new Lacking(
+          zone.spec().id(), why, zone.lost().map(CatalogZone.Lost::lastHeldBy).orElse(inSync));
+    }
+  }
 
   private volatile Map<Name, Lacking> lacking = Map.of();
 
@@ -275,9 +281,8 @@ final class MemberZones {
     }
     Map<Name, Lacking> without = new HashMap<>();
     for (CatalogZone zone : visible.zones().values()) {
-      Set<MemberId> holders = zone.lost().map(CatalogZone.Lost::lastHeldBy).orElse(inSync);
       whyNot(zone, missing, lacks)
-          .ifPresent(why -> without.put(zone.name(), new Lacking(zone.spec().id(), why, holders)));
+          .ifPresent(why -> without.put(zone.name(), Lacking.of(zone, why, inSync)));
     }
     lacking = Map.copyOf(without);
     tellDesk(named.plan(), visible);
@@ -348,6 +353,22 @@ final class MemberZones {
     return damaged.contains(zone.name())
         ? Optional.of("named lacks updates that this member has")
         : Optional.empty();
+  }
+
+  /**
+   * Goes on leading without the zones whose serial named does not raise.
+   *
+   * @param inSync who has what was acknowledged until now
+   */
+  synchronized void doWithoutRefused(Supplier<Set<MemberId>> inSync) {
+    Map<Name, Lacking> without = new HashMap<>(lacking);
+    for (Name name : desk.orElseThrow().giveUpRefused()) {
+      CatalogZone zone = shown.zone(name).orElseThrow();
+      String why = "named refuses to raise its serial";
+      without.put(name, Lacking.of(zone, why, inSync.get()));
+      LOG.error("it leads without {}: {}", name, why);
+    }
+    lacking = Map.copyOf(without);
   }
 
   /** The zones that this member leads without. */

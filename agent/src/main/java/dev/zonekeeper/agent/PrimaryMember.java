@@ -353,6 +353,11 @@ final class PrimaryMember
     return election.standing().role() instanceof Role.Leading;
   }
 
+  @Override
+  public Set<MemberId> inSync() {
+    return election.standing().lastSeenLease().map(Lease::inSync).orElse(Set.of());
+  }
+
   /** In turn with changes of role, which decide what serving means. */
   @Override
   public Set<Name> serve(Catalog next)
@@ -522,6 +527,11 @@ final class PrimaryMember
   @Override
   public void catalogIsRefused() {
     condition.cannotLead();
+  }
+
+  @Override
+  public void zoneIsRefused() {
+    wishes.haveChanged();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.status.ClusterFileStatus;
+import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,9 @@ final class Wishes {
   interface Leader {
     /** Whether it leads and takes writes. */
     boolean leads();
+
+    /** Whom the lease names in sync. */
+    Set<MemberId> inSync();
 
     /**
      * See {@link MemberZones#serve}.
@@ -202,8 +206,8 @@ final class Wishes {
     AskedZones.Verdict verdict = asked.judge(now);
     Wish wish = verdict.wish();
     refused.keepThoseOf(wish);
-    if (!verdict.kept().equals(now.kept())) {
-      now = catalog.become(now, now.keeping(verdict.kept()));
+    if (!verdict.marks().equals(now.kept())) {
+      now = catalog.become(now, now.keeping(verdict.marks()));
     }
     if (wish.saysNothing() && !now.zones().isEmpty()) {
       throw new NotMeant(

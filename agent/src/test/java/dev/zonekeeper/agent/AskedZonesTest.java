@@ -23,13 +23,7 @@ import org.xbill.DNS.Name;
 
 /** Each letter is a zone; a capital one is another zone of that name. */
 final class AskedZonesTest {
-  private static final Catalog FIVE =
-      Catalog.of(
-          zones("abcde").stream()
-              .map(zone ->
-                  new CatalogZone(
-                      new ZoneSpec(zone, List.of(), List.of()), CatalogZone.Stage.SERVED))
-              .toList());
+  private static final Catalog FIVE = served("abcde");
 
   private Wish wish;
   private final AskedZones asked = new AskedZones(() -> wish);
@@ -53,6 +47,18 @@ final class AskedZonesTest {
         .chars()
         .mapToObj(c -> Name.fromConstantString((char) c + "."))
         .collect(Collectors.toSet());
+  }
+
+  private static Catalog served(String letters) {
+    return Catalog.of(
+        zones(letters).stream()
+            .map(zone ->
+                new CatalogZone(new ZoneSpec(zone, List.of(), List.of()), CatalogZone.Stage.SERVED))
+            .toList());
+  }
+
+  private static Catalog keeping(String letters, int revision) {
+    return FIVE.keeping(zones(letters).stream().collect(Collectors.toMap(z -> z, _ -> revision)));
   }
 
   private AskedZones.Verdict after(String letters, int revision, Catalog now) {
@@ -90,7 +96,38 @@ final class AskedZonesTest {
 
   @Test
   void those_stay_that_the_catalog_keeps_though_this_member_has_missed_why() {
-    assertThat(after("abc", 2, FIVE.keeping(zones("ce"))).kept()).isEqualTo(zones("e"));
+    assertThat(after("abc", 2, keeping("ce", 2)).kept()).isEqualTo(zones("e"));
+  }
+
+  /** The file that took them away has reached another leader, and not yet this one. */
+  @Test
+  void a_file_from_before_does_not_name_them_again() {
+    Catalog now = FIVE.keeping(after("abcde", 2, keeping("bcde", 3)).marks());
+
+    assertThat(after("abc", 4, now).gone()).isEmpty();
+  }
+
+  @Test
+  void a_later_one_does() {
+    assertThat(after("abcde", 4, keeping("bcde", 3)).marks()).isEmpty();
+  }
+
+  @Test
+  void and_so_does_one_that_a_rollback_has_brought_back() {
+    Catalog now = FIVE.keeping(after("a", 3, FIVE).marks());
+    assertThat(now).isEqualTo(keeping("bcde", 3));
+
+    assertThat(after("abcde", 2, now).marks()).isEmpty();
+  }
+
+  @Test
+  void most_zones_are_most_of_those_that_are_not_kept_already() {
+    Catalog many = served("abcdefghij");
+    after("abcdefghij", 2, many);
+    asked.add(many.specs());
+    after("abcd", 2, many);
+
+    assertThat(after("a", 2, many).gone()).isEmpty();
   }
 
   @Test

@@ -15,12 +15,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -499,6 +502,41 @@ final class ChangingZonesTest {
     cluster.zonekeeper("zone add", zone).expect(0);
     write("anew");
     assertThat(atTheLeader("anew")).containsExactly(ADDRESS);
+  }
+
+  /** Without a serial of the epoch nobody can confirm it, and who comes has to confirm all. */
+  @Test
+  void a_zone_whose_serial_named_does_not_raise_keeps_no_member_out() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    write("old");
+    List<String> standbys = cluster.awaitWhole().standbys();
+    String away = standbys.getFirst();
+    String next = standbys.getLast();
+    String first = cluster.leader();
+    cluster.kill(away, What.BOTH, Signal.KILL);
+    write("new");
+    cluster.awaitStatus(
+        "named has it",
+        s -> s.member(next).serials().get(zone).equals(s.member(first).serials().get(zone)));
+    Path journal =
+        filesOf(next).stream().filter(f -> f.toString().endsWith(".jnl")).findFirst().orElseThrow();
+    Set<PosixFilePermission> before = Files.getPosixFilePermissions(journal);
+    Files.setPosixFilePermissions(journal, PosixFilePermissions.fromString("r--r-----"));
+    try {
+      lead(next);
+      cluster.start(away);
+
+      cluster.awaitStatus("all are in sync", s -> s.inSync().size() == 3);
+      awaitWords("cannot serve " + zone + ": ");
+      awaitWords(first + " can: give it the lead");
+    } finally {
+      Files.setPosixFilePermissions(journal, before);
+    }
+    lead(away); // its copy is an old one
+    lead(first);
+    await()
+        .atMost(LocalCluster.HEALING)
+        .untilAsserted(() -> assertThat(atTheLeader("new")).containsExactly(ADDRESS));
   }
 
   /** The copy of a member that was away lacks what was acknowledged meanwhile. */

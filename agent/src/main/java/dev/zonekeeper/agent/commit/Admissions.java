@@ -48,11 +48,22 @@ final class Admissions {
     added.removeAll(waitedFor);
     waitedFor = Set.copyOf(members);
     uncovered.keySet().retainAll(members);
-    for (MemberId member : added) {
-      Map<Name, ZoneSerial> heads = new HashMap<>();
-      zones.forEach((name, zone) -> heads.put(name, zone.head().orElse(null)));
-      uncovered.put(member, heads);
-    }
+    added.forEach(member -> uncovered.put(member, heads()));
+  }
+
+  /** Who is on his way has to confirm what the zones hold now, too. */
+  synchronized void askForAllOfNow() {
+    uncovered.replaceAll((_, _) -> heads());
+  }
+
+  private Map<Name, ZoneSerial> heads() {
+    Map<Name, ZoneSerial> heads = new HashMap<>();
+    zones.forEach((name, zone) -> heads.put(name, zone.head().orElse(null)));
+    return heads;
+  }
+
+  synchronized boolean isAnybodyOutside() {
+    return !candidates.isEmpty();
   }
 
   /**

@@ -36,7 +36,7 @@ public final class CommitDesk implements Commits {
   private static final int RAISED_AT_A_TIME = 4;
   private static final Duration RAISE_AGAIN = Duration.ofMillis(500);
 
-  /** After so many in one epoch named will not raise the catalog later, either. */
+  /** After so many in one epoch named will not raise a zone later, either. */
   private static final int REFUSALS = 5;
 
   /** So many zones a member is told of at a time when a term begins. */
@@ -90,7 +90,8 @@ public final class CommitDesk implements Commits {
   private volatile Set<Name> hidden = Set.of();
   private boolean admits = true;
 
-  private final AtomicInteger catalogRefusals = new AtomicInteger();
+  /** How often named has refused to raise a zone into this epoch. */
+  private final Map<ZoneCommitter, Integer> refusals = new HashMap<>();
 
   /** How many zones have been made until now. */
   private final AtomicInteger begun = new AtomicInteger();
@@ -122,7 +123,7 @@ public final class CommitDesk implements Commits {
    */
   public synchronized void open(long newEpoch) {
     epoch = Optional.of(newEpoch);
-    catalogRefusals.set(0);
+    refusals.clear();
     // The catalog first: updates of all others wait for it.
     List<ZoneCommitter> all = new ArrayList<>(zones.values());
     all.sort(Comparator.comparing(z -> !z.zone().equals(ZoneSpec.CATALOG)));
@@ -227,7 +228,37 @@ public final class CommitDesk implements Commits {
 
   /** Members may come into the in-sync set, if it is still that epoch. */
   public synchronized void admitIn(long thatEpoch) {
-    admits |= isOpen(thatEpoch);
+    if (!admits && isOpen(thatEpoch)) {
+      admissions.askForAllOfNow();
+      admits = true;
+    }
+  }
+
+  /**
+   * Ends the zones that keep a member out because named does not raise them; no update of this
+   * epoch is in one. Nobody comes in before {@link #admitIn}, for he may have an old copy.
+   *
+   * @return their names
+   */
+  public synchronized Set<Name> giveUpRefused() {
+    Set<Name> given = new HashSet<>();
+    for (ZoneCommitter zone : List.copyOf(refusals.keySet())) {
+      if (isInTheWay(zone) && zone.closeIfNotRaised()) {
+        given.add(zone.zone());
+        hidden = union(hidden, given);
+        zones.remove(zone.zone());
+        admits = false;
+      }
+    }
+    return given;
+  }
+
+  private boolean isInTheWay(ZoneCommitter zone) {
+    return refusals.getOrDefault(zone, 0) >= REFUSALS
+        && zone.equals(zones.get(zone.zone()))
+        && !zone.zone().equals(ZoneSpec.CATALOG)
+        && !zone.isBeingMade()
+        && admissions.isAnybodyOutside();
   }
 
   /**
@@ -501,12 +532,24 @@ public final class CommitDesk implements Commits {
       return true;
     } catch (NotCommittedException e) {
       LOG.info("zone {} is not raised yet: {}", zone.zone(), e.getMessage());
-      if (zone.zone().equals(ZoneSpec.CATALOG)
-          && e.getCause() instanceof SerialRefusedException
-          && catalogRefusals.incrementAndGet() >= REFUSALS) {
-        events.catalogIsRefused();
+      if (e.getCause() instanceof SerialRefusedException) {
+        refused(zone);
       }
       return false;
+    }
+  }
+
+  private void refused(ZoneCommitter zone) {
+    int times;
+    boolean isInTheWay;
+    synchronized (this) {
+      times = refusals.merge(zone, 1, Integer::sum);
+      isInTheWay = isInTheWay(zone);
+    }
+    if (isInTheWay) {
+      events.zoneIsRefused();
+    } else if (times >= REFUSALS && zone.zone().equals(ZoneSpec.CATALOG)) {
+      events.catalogIsRefused();
     }
   }
 }

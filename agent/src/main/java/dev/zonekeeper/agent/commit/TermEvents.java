@@ -23,6 +23,9 @@ public interface TermEvents {
   /** named refuses to change the catalog, so this member can take no update in any zone. */
   void catalogIsRefused();
 
+  /** named refuses to change another zone, which keeps a member out of the in-sync set. */
+  void zoneIsRefused();
+
   /** Serials need an epoch of at least this. */
   void epochWanted(long atLeast);
 }

@@ -116,6 +116,17 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     });
   }
 
+  /** Closes it, unless it has a serial of this epoch or the term is over. */
+  boolean closeIfNotRaised() {
+    return term.read(() -> {
+      boolean closes = !term.isOver() && line.head().isEmpty();
+      if (closes) {
+        close("zone " + zone + " is not served now");
+      }
+      return closes;
+    });
+  }
+
   void waitFor(Set<MemberId> members, int required) {
     term.locked(() -> {
       if (!term.isOver()) {

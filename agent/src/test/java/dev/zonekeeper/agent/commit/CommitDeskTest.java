@@ -749,6 +749,9 @@ final class CommitDeskTest {
     }
 
     @Override
+    public void zoneIsRefused() {}
+
+    @Override
     public void epochWanted(long atLeast) {
       wantedEpochs.add(atLeast);
     }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,15 +63,21 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
     return with(names.stream().map(name -> zones.get(name).in(stage)).toList());
   }
 
-  /** This with those zones kept, and no others. */
-  public Catalog keeping(Set<Name> names) {
-    return with(
-        zones.values().stream().map(zone -> zone.kept(names.contains(zone.name()))).toList());
+  /** This with those zones kept, and no others: see {@link CatalogZone#keptAt}. */
+  public Catalog keeping(Map<Name, Integer> revisions) {
+    List<CatalogZone> next = new ArrayList<>();
+    zones.forEach((name, zone) -> {
+      Integer revision = revisions.get(name);
+      next.add(zone.kept(revision == null ? OptionalInt.empty() : OptionalInt.of(revision)));
+    });
+    return with(next);
   }
 
-  /** The names of the zones that stay though the cluster file lacks them. */
-  public Set<Name> kept() {
-    return where(CatalogZone::isKept).names();
+  /** The zones that stay though the cluster file lacks them: see {@link CatalogZone#keptAt}. */
+  public Map<Name, Integer> kept() {
+    Map<Name, Integer> revisions = new HashMap<>();
+    zones.forEach((name, zone) -> zone.keptAt().ifPresent(at -> revisions.put(name, at)));
+    return revisions;
   }
 
   /** This without those of these names. */

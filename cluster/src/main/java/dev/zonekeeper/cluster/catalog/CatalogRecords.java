@@ -9,12 +9,12 @@ import dev.zonekeeper.core.ZoneSerials;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -44,6 +44,9 @@ final class CatalogRecords {
   private static final String LOST = "lost";
   private static final String KEPT = "kept";
 
+  /** Kept, by a file without revisions. */
+  private static final String YES = "yes";
+
   private CatalogRecords() {}
 
   /** The records of a zone. */
@@ -59,9 +62,7 @@ final class CatalogRecords {
       case ZoneSerials.Fixed fixed -> records.add(text(STATIC, label, "" + fixed.serial()));
     }
     zone.lost().ifPresent(lost -> records.add(text(LOST, label, written(lost))));
-    if (zone.isKept()) {
-      records.add(text(KEPT, label, "yes"));
-    }
+    zone.keptAt().ifPresent(at -> records.add(text(KEPT, label, at == 0 ? YES : "" + at)));
     Map<Name, Integer> ofKey = new HashMap<>();
     for (Grant grant : spec.grants()) {
       int order = ofKey.merge(grant.key(), 1, Integer::sum);
@@ -141,7 +142,7 @@ final class CatalogRecords {
     Map<String, Set<Name>> transferKeys = new HashMap<>();
     Map<String, ZoneSerials> serials = new HashMap<>();
     Map<String, CatalogZone.Lost> lost = new HashMap<>();
-    Set<String> kept = new HashSet<>();
+    Map<String, OptionalInt> kept = new HashMap<>();
     for (Record record : records) {
       int labels = labels(record);
       if (record instanceof PTRRecord pointer && labels == 2) {
@@ -170,7 +171,8 @@ final class CatalogRecords {
           case STATIC ->
               serials.put(label, new ZoneSerials.Fixed(new ZoneSerial(Long.parseLong(value))));
           case LOST -> lost.put(label, lost(value));
-          case KEPT -> kept.add(label);
+          case KEPT ->
+              kept.put(label, OptionalInt.of(value.equals(YES) ? 0 : Integer.parseInt(value)));
           default -> {} // of a later version
         }
       }
@@ -187,7 +189,7 @@ final class CatalogRecords {
                     transferKeys.getOrDefault(label, Set.of()).stream().sorted().toList()),
                 zone.stage(),
                 Optional.ofNullable(lost.get(label)),
-                kept.contains(label))));
+                kept.getOrDefault(label, OptionalInt.empty()))));
     return zones;
   }
 

@@ -3,6 +3,7 @@ package dev.zonekeeper.cluster.catalog;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.xbill.DNS.Name;
 
@@ -12,10 +13,10 @@ import org.xbill.DNS.Name;
  * @param stage how far it is on its way in, or out
  * @param lost who may have its last state, if a leader has had to do without it; empty for any
  *     other zone, which all have that are in sync
- * @param isKept whether it stays though the cluster file lacks it: a file took most zones away at
- *     once
+ * @param keptAt present if it stays though the cluster file lacks it, as when a file took most
+ *     zones away at once: the highest revision of the file until then
  */
-public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost, boolean isKept) {
+public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost, OptionalInt keptAt) {
   /**
    * A zone that a leader did without. The copies of other members may be older.
    *
@@ -31,7 +32,7 @@ public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost, boole
 
   /** One that every member in sync has. */
   public CatalogZone(ZoneSpec spec, Stage stage) {
-    this(spec, stage, Optional.empty(), false);
+    this(spec, stage, Optional.empty(), OptionalInt.empty());
   }
 
   /** Every zone goes through these, one after the other. */
@@ -65,27 +66,27 @@ public record CatalogZone(ZoneSpec spec, Stage stage, Optional<Lost> lost, boole
 
   /** The same in another stage. */
   public CatalogZone in(Stage next) {
-    return new CatalogZone(spec, next, lost, isKept);
+    return new CatalogZone(spec, next, lost, keptAt);
   }
 
   /** The same with other rights, or other serials. */
   public CatalogZone with(ZoneSpec next) {
-    return new CatalogZone(next, stage, lost, isKept);
+    return new CatalogZone(next, stage, lost, keptAt);
   }
 
   /** The same, which a leader does without. */
   public CatalogZone lost(Lost to) {
-    return new CatalogZone(spec, stage, Optional.of(to), isKept);
+    return new CatalogZone(spec, stage, Optional.of(to), keptAt);
   }
 
   /** The same, which all have again that are in sync. */
   public CatalogZone found() {
-    return new CatalogZone(spec, stage, Optional.empty(), isKept);
+    return new CatalogZone(spec, stage, Optional.empty(), keptAt);
   }
 
-  /** The same, which stays though the cluster file lacks it, or does not. */
-  public CatalogZone kept(boolean stays) {
-    return new CatalogZone(spec, stage, lost, stays);
+  /** The same, which stays though the cluster file lacks it; or does not, with no revision. */
+  public CatalogZone kept(OptionalInt revision) {
+    return new CatalogZone(spec, stage, lost, revision);
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.zonekeeper.core.ZoneSerials;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,9 +75,9 @@ class CatalogTest {
   @Test
   void aZoneThatIsKeptIsReadAsSuchUntilItIsNoMore() {
     Catalog served = Catalog.of(List.of(zone(ORG, 0, Stage.SERVED), zone(NET, 0, Stage.SERVED)));
-    Catalog kept = served.keeping(Set.of(ORG));
+    Catalog kept = served.keeping(Map.of(ORG, 0, NET, 7));
 
-    assertThat(written(served, kept).kept()).containsExactly(ORG);
+    assertThat(written(served, kept).kept()).isEqualTo(Map.of(ORG, 0, NET, 7));
     assertThat(written(served, kept, served)).isEqualTo(served);
   }
 
