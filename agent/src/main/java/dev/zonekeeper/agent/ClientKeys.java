@@ -9,10 +9,12 @@ import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,6 +35,8 @@ final class ClientKeys {
   private final Supplier<ClusterKeys> members;
   private final Predicate<String> algorithms;
   private volatile Catalog served = Catalog.EMPTY;
+  private final Set<Name> rolledBack = new HashSet<>();
+  private int revision;
   private ClusterFile readFrom;
   private ClusterKeys readBeside;
   private Map<Name, TsigKey> keys = Map.of();
@@ -52,7 +56,10 @@ final class ClientKeys {
     this.algorithms = algorithms;
   }
 
-  /** These zones are served: who may change one that the file does not name keeps its key. */
+  /**
+   * These zones are served: who may change one that a rollback has taken out of the file keeps its
+   * key. Any other key that the file names no more is revoked.
+   */
   void areFor(Catalog zones) {
     served = zones;
   }
@@ -96,11 +103,16 @@ final class ClientKeys {
         Optional.ofNullable(keys.get(key.name())).ifPresent(last -> next.put(key.name(), last));
       }
     }
+    if (now.revision() < revision) {
+      rolledBack.addAll(keys.keySet());
+    }
+    revision = now.revision();
+    now.keys().forEach(key -> rolledBack.remove(key.name()));
     for (ZoneSpec zone : served.specs()) {
       if (now.zone(zone.zone()).isEmpty()) {
         for (Grant grant : zone.grants()) {
           TsigKey last = keys.get(grant.key());
-          if (last != null && !isTaken(grant.key())) {
+          if (last != null && rolledBack.contains(grant.key()) && !isTaken(grant.key())) {
             next.putIfAbsent(grant.key(), last);
           }
         }

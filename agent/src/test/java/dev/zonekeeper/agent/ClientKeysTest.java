@@ -6,6 +6,7 @@ import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import dev.zonekeeper.cluster.config.AnswerOptions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
@@ -17,14 +18,18 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 
 /** A key that cannot be used is the matter of its client, and of nobody else. */
 class ClientKeysTest {
   @TempDir Path folder;
   private ClusterFile file;
+  private int revision;
   private ClusterKeys members = ofMembers("demo-cluster");
   private final ClientKeys keys = new ClientKeys(() -> file, () -> members, "hmac-sha256"::equals);
 
@@ -56,7 +61,10 @@ class ClientKeysTest {
                         folder.resolve(client),
                         List.of(),
                         false))
-                .toList());
+                .toList(),
+            Optional.empty(),
+            AnswerOptions.NONE,
+            revision);
   }
 
   private static InetSocketAddress at(int port) {
@@ -84,9 +92,12 @@ class ClientKeysTest {
   }
 
   /** As after a rollback, which takes no zone away: its clients go on, too. */
-  @Test
-  void whoMayChangeAZoneThatStaysThoughTheFileNamesItNoMoreKeepsItsKey() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false", "3, false"})
+  void whoMayChangeAZoneThatStaysKeepsItsKeyByARollbackAlone(int next, boolean keeps)
+      throws Exception {
     TsigKey alice = written("alice", "alice");
+    revision = 2;
     names("alice");
     assertThat(keys.all()).containsExactly(alice);
     Grant grant = new Grant(alice.name(), "zonesub ANY");
@@ -95,9 +106,10 @@ class ClientKeysTest {
     keys.areFor(Catalog.of(List.of(new CatalogZone(zone, CatalogZone.Stage.SERVED))));
 
     written("bob", "bob");
+    revision = next;
     names("bob");
 
-    assertThat(keys.all()).contains(alice);
+    assertThat(keys.all().contains(alice)).isEqualTo(keeps);
   }
 
   /** As from tsig-keygen without a name: each is called tsig-key. */

@@ -8,6 +8,7 @@ import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.StatusReader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,6 +74,12 @@ final class LocalWipe implements Callable<Integer> {
       throw OperationFailed.refused(
           "%s may have the only copy of acknowledged updates: wait until another member is in sync, or give --accept-data-loss"
               .formatted(name));
+    }
+    Optional<String> zone = now.zoneLastHeldBy(name);
+    if (zone.isPresent() && !acceptDataLoss) {
+      throw OperationFailed.refused(
+          "%s may have the last state of %s, which the leader does without: see local status, or give --accept-data-loss"
+              .formatted(name, zone.get()));
     }
   }
 }

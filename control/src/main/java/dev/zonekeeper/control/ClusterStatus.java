@@ -182,6 +182,23 @@ public record ClusterStatus(
         .toList();
   }
 
+  /**
+   * A zone that the leader does without, whose last state the member may have, and no other that
+   * serves it now.
+   */
+  public Optional<String> zoneLastHeldBy(String name) {
+    return members.stream()
+        .flatMap(member -> member.lastHeldBy().entrySet().stream())
+        .filter(zone -> zone.getValue().contains(name))
+        .filter(zone ->
+            members.stream()
+                .filter(
+                    other -> !other.name().equals(name) && zone.getValue().contains(other.name()))
+                .noneMatch(other -> other.serials().containsKey(zone.getKey())))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
   private String remedy(MemberStatus member, String zone) {
     if (!member.leads()) {
       return "It gets it from the leader once that serves it";

@@ -88,6 +88,12 @@ public final class MemberRemoval {
       throw OperationFailed.refused(
           "nobody leads now, so nobody can take a member out; see: " + folder.statusCommand());
     }
+    Optional<String> zone = status.zoneLastHeldBy(name);
+    if (zone.isPresent()) {
+      throw OperationFailed.refused(
+          "%s may have the last state of %s, which the leader does without; see: %s"
+              .formatted(name, zone.get(), folder.statusCommand()));
+    }
     List<String> staying =
         status.inSyncAndUp().stream().filter(other -> !other.equals(name)).toList();
     if (status.inSync().contains(name) && staying.size() < cluster.minInSync()) {

@@ -27,7 +27,8 @@ final class InSync {
   /**
    * The set a leader wants: without those that lag, with those that are covered. A member that
    * joins replaces an older incarnation of itself. If that left too few for any commit, nobody is
-   * removed: it would help nobody, and each member of the set is one more that may take over.
+   * removed: it would help nobody, and each member of the set is one more that may take over. But
+   * none that lags stays when another comes in: it may not know which zones that one lacks.
    */
   static Set<MemberId> wanted(
       Set<MemberId> inSync,
@@ -42,10 +43,11 @@ final class InSync {
         grown.add(member);
       }
     });
+    boolean joins = !inSync.containsAll(grown);
     grown.add(self);
     Set<MemberId> shrunk = new HashSet<>(grown);
     shrunk.removeAll(lagging);
     shrunk.add(self);
-    return shrunk.size() >= required ? shrunk : grown;
+    return shrunk.size() >= required || joins ? shrunk : grown;
   }
 }

@@ -73,13 +73,18 @@ class InSyncPropertiesTest {
   }
 
   @Property
-  void theSetIsNeverMadeSmallerThanACommitNeeds(
+  void theSetIsMadeSmallerThanACommitNeedsOnlyAsAnotherComesIn(
       @ForAll("inSync") Set<MemberId> inSync,
       @ForAll("members") Set<MemberId> lagging,
       @ForAll("joining") Map<MemberId, Boolean> joining,
       @ForAll @IntRange(min = 1, max = 5) int required) {
     Set<MemberId> wanted = InSync.wanted(inSync, lagging, joining, SELF, required);
-    assertThat(wanted.size()).isGreaterThanOrEqualTo(Math.min(required, inSync.size()));
+    if (joining.entrySet().stream()
+        .anyMatch(one -> one.getValue() && !inSync.contains(one.getKey()))) {
+      assertThat(wanted).noneMatch(member -> lagging.contains(member) && !member.equals(SELF));
+    } else {
+      assertThat(wanted.size()).isGreaterThanOrEqualTo(Math.min(required, inSync.size()));
+    }
   }
 
   @Property

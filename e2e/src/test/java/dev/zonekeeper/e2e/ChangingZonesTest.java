@@ -44,6 +44,10 @@ final class ChangingZonesTest {
   private static final AtomicInteger ZONES = new AtomicInteger();
   private static final String ADDRESS = "192.0.2.1";
 
+  /** named gives up the right of root to write all the same. */
+  private static final Set<PosixFilePermission> READ_ONLY =
+      PosixFilePermissions.fromString("r--r-----");
+
   @RegisterExtension
   static final ClusterExtension EXTENSION = ClusterExtension.own("--secondaries", "0");
 
@@ -515,13 +519,9 @@ final class ChangingZonesTest {
     String first = cluster.leader();
     cluster.kill(away, What.BOTH, Signal.KILL);
     write("new");
-    cluster.awaitStatus(
-        "named has it",
-        s -> s.member(next).serials().get(zone).equals(s.member(first).serials().get(zone)));
-    Path journal =
-        filesOf(next).stream().filter(f -> f.toString().endsWith(".jnl")).findFirst().orElseThrow();
+    Path journal = journalOnceWhole(next, first);
     Set<PosixFilePermission> before = Files.getPosixFilePermissions(journal);
-    Files.setPosixFilePermissions(journal, PosixFilePermissions.fromString("r--r-----"));
+    Files.setPosixFilePermissions(journal, READ_ONLY);
     try {
       lead(next);
       cluster.start(away);
@@ -529,6 +529,7 @@ final class ChangingZonesTest {
       cluster.awaitStatus("all are in sync", s -> s.inSync().size() == 3);
       awaitWords("cannot serve " + zone + ": ");
       awaitWords(first + " can: give it the lead");
+      assertThat(cluster.zonekeeper("local wipe", first).expect(2).err()).contains(zone);
     } finally {
       Files.setPosixFilePermissions(journal, before);
     }
@@ -537,6 +538,50 @@ final class ChangingZonesTest {
     await()
         .atMost(LocalCluster.HEALING)
         .untilAsserted(() -> assertThat(atTheLeader("new")).containsExactly(ADDRESS));
+  }
+
+  /** It has confirmed the update from its change log. */
+  @Test
+  void a_zone_that_the_last_standby_cannot_write_keeps_it_not_from_leading() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    write("old");
+    List<String> standbys = cluster.awaitWhole().standbys();
+    String first = cluster.leader();
+    String next = standbys.getLast();
+    cluster.kill(standbys.getFirst(), What.BOTH, Signal.KILL);
+    write("alone");
+    Path journal = journalOnceWhole(next, first);
+    Set<PosixFilePermission> before = Files.getPosixFilePermissions(journal);
+    Files.setPosixFilePermissions(journal, READ_ONLY);
+    try {
+      write("new");
+      cluster.kill(first, What.BOTH, Signal.KILL);
+      cluster.start(standbys.getFirst());
+
+      InetSocketAddress at = cluster.status().member(next).dnsAddress();
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() ->
+              Updates.sendOverTcp(at, Updates.add(key, "goes-on." + LocalCluster.ZONE, ADDRESS))
+                  .equals("NOERROR"));
+    } finally {
+      Files.setPosixFilePermissions(journal, before);
+    }
+    lead(standbys.getFirst());
+    lead(next);
+    await()
+        .atMost(LocalCluster.HEALING)
+        .untilAsserted(() -> assertThat(atTheLeader("new")).containsExactly(ADDRESS));
+  }
+
+  private Path journalOnceWhole(String member, String leader) throws IOException {
+    cluster.awaitStatus(
+        "named has all",
+        s -> s.member(member).serials().get(zone).equals(s.member(leader).serials().get(zone)));
+    return filesOf(member).stream()
+        .filter(f -> f.toString().endsWith(".jnl"))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The copy of a member that was away lacks what was acknowledged meanwhile. */

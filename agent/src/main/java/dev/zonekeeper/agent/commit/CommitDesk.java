@@ -90,6 +90,12 @@ public final class CommitDesk implements Commits {
   private volatile Set<Name> hidden = Set.of();
   private boolean admits = true;
 
+  /** That of the catalog which says who has the zones that this leader does without. */
+  private Optional<ZoneSerial> whoHolds = Optional.empty();
+
+  /** They confirm again, and count as lagging until they have that catalog. */
+  private final Set<MemberId> respond = new HashSet<>();
+
   /** How often named has refused to raise a zone into this epoch. */
   private final Map<ZoneCommitter, Integer> refusals = new HashMap<>();
 
@@ -124,6 +130,7 @@ public final class CommitDesk implements Commits {
   public synchronized void open(long newEpoch) {
     epoch = Optional.of(newEpoch);
     refusals.clear();
+    admits &= whoHolds.isEmpty(); // who lags is found out anew
     // The catalog first: updates of all others wait for it.
     List<ZoneCommitter> all = new ArrayList<>(zones.values());
     all.sort(Comparator.comparing(z -> !z.zone().equals(ZoneSpec.CATALOG)));
@@ -139,6 +146,8 @@ public final class CommitDesk implements Commits {
     waitsFor = Set.of();
     targets = Set.of();
     alive.clear();
+    whoHolds = Optional.empty();
+    respond.clear();
     zones.values().forEach(z -> z.close(why));
     admissions.reset();
   }
@@ -171,8 +180,25 @@ public final class CommitDesk implements Commits {
     Set<MemberId> outside = new HashSet<>(primaries);
     outside.removeAll(inSync);
     admissions.candidates(outside);
+    tellWhoResponds();
     if (admits) {
       admissions.look();
+    }
+  }
+
+  /** A member that lagged confirms again. */
+  synchronized void responding(MemberId member) {
+    respond.add(member);
+    tellWhoResponds();
+  }
+
+  /** Who stays in sync without that catalog could lead, and take it back from one that has come. */
+  private void tellWhoResponds() {
+    for (MemberId member : List.copyOf(respond)) {
+      if (whoHolds.isEmpty() || zones.get(ZoneSpec.CATALOG).hasConfirmed(member, whoHolds.get())) {
+        respond.remove(member);
+        events.responding(member);
+      }
     }
   }
 
@@ -276,6 +302,9 @@ public final class CommitDesk implements Commits {
    */
   public void awaitCatalogHeld(ZoneSerial serial, Duration atMost)
       throws NotCommittedException, InterruptedException {
+    synchronized (this) {
+      whoHolds = epoch.map(_ -> serial);
+    }
     zones.get(ZoneSpec.CATALOG).awaitHeldByWhoAnswers(serial, System.nanoTime() + atMost.toNanos());
   }
 

@@ -327,7 +327,7 @@ final class MemberFeed {
       places.leave();
     }
     nowLagging.ifPresent(desk.events()::lagging);
-    nowResponding.ifPresent(desk.events()::responding);
+    nowResponding.ifPresent(desk::responding);
   }
 
   /**

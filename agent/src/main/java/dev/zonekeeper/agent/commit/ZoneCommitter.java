@@ -155,7 +155,7 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
 
   /**
    * Blocks until each member that commits wait for has that serial, or a later one, or does not
-   * confirm: it leaves the in-sync set before another comes in.
+   * confirm: it leaves the in-sync set when another comes in, at the latest.
    */
   void awaitHeldByWhoAnswers(ZoneSerial serial, long deadline)
       throws NotCommittedException, InterruptedException {

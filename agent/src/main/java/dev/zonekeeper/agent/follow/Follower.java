@@ -52,6 +52,9 @@ public final class Follower {
   private boolean begun;
   private volatile Set<Name> beingMade = Set.of();
 
+  /** What named did not pull when this member was to lead last. */
+  private volatile Set<Name> notPulled = Set.of();
+
   /**
    * Makes the follower.
    *
@@ -223,14 +226,19 @@ public final class Follower {
    * This member leads: it confirms nothing until all is forgotten. Blocks until named has all that
    * it has confirmed, but for zones that are {@link #damaged}.
    *
-   * @return whether it came to that in time; false, too, if some of it is lost
+   * @return whether it came to that in time, or but for the same {@link #damaged} zones as the last
+   *     time: one must not keep all from being served. False, too, if some of it is lost
    */
   public boolean lead(Duration atMost) throws InterruptedException {
     zones.values().forEach(FollowedZone::lead);
-    return pulledAll(atMost) && zones.values().stream().noneMatch(FollowedZone::hasLost);
+    Set<Name> before = notPulled;
+    notPulled = pulledAll(atMost) ? Set.of() : damaged();
+    return before.containsAll(notPulled)
+        && !notPulled.contains(ZoneSpec.CATALOG)
+        && zones.values().stream().noneMatch(FollowedZone::hasLost);
   }
 
-  /** The zones of which named has nothing, though this member has confirmed something. */
+  /** The zones of which named has not all that this member has confirmed. */
   public Set<Name> damaged() {
     return zones.values().stream()
         .filter(FollowedZone::isUnpulled)
