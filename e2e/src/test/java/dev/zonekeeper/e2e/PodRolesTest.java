@@ -179,6 +179,18 @@ class PodRolesTest {
     assertThat(said).filteredOn(line -> line.contains("pod alien has role=leader")).hasSize(1);
   }
 
+  /** A renewal is answered after the deadline, and counts all the same. */
+  @Test
+  void who_was_in_doubt_for_a_moment_leaves_no_pod_out() throws IOException {
+    pods.labelAsLeader("a", 2);
+    AtomicInteger looks = new AtomicInteger();
+
+    roles("b").leads(3, () -> looks.incrementAndGet() > 1);
+
+    await().atMost(SOON).until(() -> pods.role("b").equals("leader"));
+    assertThat(pods.role("a")).isEqualTo("standby");
+  }
+
   @Test
   void who_leads_no_more_takes_the_label_from_nobody() throws IOException {
     PodRoles a = roles("a");

@@ -86,7 +86,10 @@ final class Remains {
   /** Kills all of it, and returns whether any was there. */
   boolean kill() throws InterruptedException {
     if (stopped.isEmpty()) {
-      stop(Stream.of(-program));
+      stop(
+          Stream.concat(
+              Stream.of(-program),
+              seen.stream().filter(ProcessHandle::isAlive).map(ProcessHandle::pid)));
     }
     List<ProcessHandle> all = all();
     for (int left = STOPS; left > 0 && stopped.addAll(all); left--) {

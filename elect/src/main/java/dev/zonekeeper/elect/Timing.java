@@ -17,6 +17,8 @@ public record Timing(Duration lease, Duration renewDeadline, Duration retry) {
   /** Clocks of two machines differ in speed, and to kill a program takes a moment. */
   private static final int RESERVE = 4;
 
+  private static final Duration LEAST_RESERVE = Duration.ofMillis(500);
+
   public Timing {
     if (lease.compareTo(Candidate.GIVEN_BACK) <= 0) {
       throw new IllegalArgumentException("the lease must last longer than a second");
@@ -43,7 +45,8 @@ public record Timing(Duration lease, Duration renewDeadline, Duration retry) {
 
   /** How long after a renewal was sent the program is killed, if no other succeeds. */
   Duration kill() {
-    return lease.minus(lease.minus(renewDeadline).dividedBy(RESERVE));
+    Duration reserve = lease.minus(renewDeadline).dividedBy(RESERVE);
+    return lease.minus(reserve.compareTo(LEAST_RESERVE) < 0 ? LEAST_RESERVE : reserve);
   }
 
   static String seconds(Duration time) {

@@ -203,10 +203,8 @@ public final class Api implements AutoCloseable {
     HttpRequest request = request(path).header("Accept", "application/json").build();
     HttpResponse<InputStream> answer = exchange(request, BodyHandlers.ofInputStream());
     if (answer.statusCode() != 200) {
-      try (InputStream body = answer.body()) {
-        String why = reason(parse(body.readAllBytes()));
-        throw new Refused(answer.statusCode(), why);
-      }
+      answer.body().close(); // to read it has no limit, and it may never come
+      throw new Refused(answer.statusCode(), "the API server refuses it");
     }
     return answer.body();
   }

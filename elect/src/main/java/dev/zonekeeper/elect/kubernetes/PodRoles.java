@@ -225,15 +225,21 @@ public final class PodRoles implements Announcer, AutoCloseable {
     api.forEachMetadata(
         pods + "?labelSelector=" + label + NOT_ENDED,
         other -> {
-          if (leader.still().getAsBoolean()
-              && isOurs(other)
-              && !other.get("name").text().equals(self)) {
+          failUnless(leader.still());
+          if (isOurs(other) && !other.get("name").text().equals(self)) {
             takeFrom(other, term);
           }
         });
     Json now = api.metadata(pods + "/" + self);
     if (leader.still().getAsBoolean()) {
       patch(now, LEADER, "it leads, term " + term, Optional.of(term));
+    }
+  }
+
+  /** It may lead again a moment later, when a renewal is answered late: no pod may be left out. */
+  private static void failUnless(BooleanSupplier leads) throws IOException {
+    if (!leads.getAsBoolean()) {
+      throw new IOException("this replica does not know whether it still leads");
     }
   }
 
