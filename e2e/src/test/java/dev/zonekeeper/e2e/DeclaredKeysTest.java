@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys as resources, at a real member, and in the hands of the programs that they are for. */
 @ExtendWith(ApiServer.Extension.class)
@@ -171,6 +174,26 @@ class DeclaredKeysTest {
 
     operator.deleteIn("keys", "v1", "Secret", "mended");
     await().atMost(SOON).until(() -> operator.secret("mended", "update.key").equals(statement));
+  }
+
+  /** The operator makes it anew; only members know all that was in it. */
+  @ParameterizedTest
+  @CsvSource({"ConfigMap, demo-added", "Secret, demo-added-keys"})
+  void what_was_added_is_there_again_after_its_object_was_deleted(String kind, String name) {
+    key("staying", "grants: [{zoneRef: example}]");
+    JsonNode before = operator.getIn("keys", "v1", kind, name);
+    operator.stop();
+    operator.deleteIn("keys", "v1", kind, name);
+
+    operator.start();
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> {
+          JsonNode now = operator.getIn("keys", "v1", kind, name);
+          assertThat(now.at("/metadata/uid")).isNotEqualTo(before.at("/metadata/uid"));
+          assertThat(now.path("data").equals(before.path("data"))).isTrue();
+        });
   }
 
   @Test

@@ -95,6 +95,21 @@ class DeclaredRecordsTest {
     awaitAnswer("web.example.com", "A");
   }
 
+  /** The operator has seen the name a moment before, and has not heard of the change yet. */
+  @Test
+  void a_record_takes_nothing_away_that_somebody_has_added_just_now() {
+    operator.apply(record("ARecord", "recent", "name: recent, ipv4Addresses: [192.0.2.1]"));
+    operator.awaitReason("ARecord", "recent", "Published");
+    operator.touch("DNSZone", "example");
+    operator.awaitSeen("records", "DNSZone", "example");
+    server.update(ZONE, "add recent.example.com 60 AAAA 2001:db8::1");
+
+    operator.apply(record("AAAARecord", "recent", "name: recent, ipv6Addresses: ['2001:db8::2']"));
+
+    operator.awaitReason("AAAARecord", "recent", "NameInUse");
+    assertThat(server.ask("recent.example.com", "AAAA")).singleElement().asString().endsWith(":1");
+  }
+
   /** Without a zone, its status is written at once: just when the next edit comes. */
   @Test
   void an_edit_is_seen_that_comes_while_the_status_is_written() {

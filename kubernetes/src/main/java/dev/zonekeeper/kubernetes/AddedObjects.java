@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
@@ -35,6 +36,7 @@ public final class AddedObjects {
   private static final int MOST_BYTES = 1 << 20;
 
   private static final int LONGEST_NAME = 200;
+  private static final Duration FILLED_WITHIN = Duration.ofSeconds(10);
 
   /** In the cluster's ConfigMap. */
   static final String EMPTY_ZONE = "empty-zone";
@@ -49,6 +51,7 @@ public final class AddedObjects {
   private final SharedObject<ConfigMap> zones;
   private final SharedObject<Secret> keys;
   private final Map<String, String> newSeeds = new HashMap<>();
+  private volatile Optional<Long> emptySince = Optional.empty();
 
   /**
    * Asks nothing yet.
@@ -114,7 +117,9 @@ public final class AddedObjects {
 
   /** See {@link SharedObject#change}; zones that are gone take their seeds along. */
   public Additions edit(Edit edit) throws IOException, ConfigException {
-    giveKeysBack();
+    if (remembered.isEmpty()) {
+      giveKeysBack();
+    }
     return parsed(zones.change(now -> data(edit.apply(additions(now)), now)));
   }
 
@@ -171,9 +176,25 @@ public final class AddedObjects {
     Path file = ClusterVolumes.additions(folder);
     String text = data.get(ClusterVolumes.ADDITIONS);
     if (text != null) {
+      emptySince = Optional.empty();
       return Additions.of(file, text.getBytes(UTF_8));
     }
-    return remembered.isPresent() ? remembered.get().get() : Additions.load(file);
+    return remembered.isPresent()
+        ? ifMembersDoNotFillIt(remembered.get().get())
+        : Additions.load(file);
+  }
+
+  /** See {@link GivingBack}. */
+  private Additions ifMembersDoNotFillIt(Additions guess) throws IOException {
+    if (!guess.equals(Additions.NONE)) {
+      long since = emptySince.orElseGet(System::nanoTime);
+      emptySince = Optional.of(since);
+      if (System.nanoTime() - since < FILLED_WITHIN.toNanos()) {
+        throw new IOException(
+            "ConfigMap %s was made anew; its members are about to fill it".formatted(name));
+      }
+    }
+    return guess;
   }
 
   private Map<String, String> data(Additions next, Map<String, String> now)

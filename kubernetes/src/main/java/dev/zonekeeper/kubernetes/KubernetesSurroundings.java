@@ -101,6 +101,11 @@ public final class KubernetesSurroundings implements Surroundings {
             environment.addresses(),
             this::badClusterFile);
     this.roles = new RoleOnPods(api, environment.namespace(), environment.pod(), pods);
+    GivingBack givingBack =
+        new GivingBack(() ->
+            new AddedObjects(
+                api, environment.namespace(), outline.name(), ClusterVolumes.inForce(layout)));
+    added.onChange(() -> added.now().ifPresent(givingBack::told));
     pods.start();
     objects.start();
     added.start();

@@ -196,6 +196,7 @@ final class Clusters {
     ClusterWishes cluster = wishes(place);
     String id = id(zone);
     Owner owner = cluster.owner(name, id);
+    boolean wasKept = false;
     switch (owner) {
       case THIS -> {}
       case ANOTHER -> {
@@ -203,9 +204,13 @@ final class Clusters {
         throw new NotReady("DuplicateZone", "another resource has it, or had it just now", SOON);
       }
       case NOBODY -> {
+        if (!isGiven && isAllSeen && cluster.idsAbove(name).stream().anyMatch(this::isLeftBehind)) {
+          throw new NotReady("ZoneTaken", "it lies within the zone of a resource that is gone");
+        }
         if (leftOver.stays(zone, name, new NameServer(updates(place), Optional.empty()), isGiven)) {
           cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
           owner = Owner.CLUSTER;
+          wasKept = true;
         }
       }
       case CLUSTER -> {
@@ -236,7 +241,7 @@ final class Clusters {
         place,
         Optional.empty(),
         owner != Owner.CLUSTER,
-        owner == Owner.THIS && goesOn(zone) && placeWas(zone).isEmpty());
+        wasKept || (owner == Owner.THIS && goesOn(zone) && placeWas(zone).isEmpty()));
   }
 
   /**
@@ -246,10 +251,13 @@ final class Clusters {
   private void inherit(DnsZone zone, Name name, ClusterWishes cluster, boolean isGiven)
       throws NotReady, IOException, ConfigException {
     Optional<String> left = cluster.idOf(name);
-    if (!isAllSeen
-        || left.isEmpty()
-        || resources.all(DnsZone.class).map(Clusters::id).anyMatch(left.get()::equals)) {
+    if (!isAllSeen || left.filter(this::isLeftBehind).isEmpty()) {
       return;
+    }
+    if (!isGiven) {
+      throw new NotReady(
+          "LeftBehind",
+          "the zone of a resource that is gone is served under this name; the provider can give it by name (tenants: zones)");
     }
     // Of this one only: the annotation may come back from a backup, too.
     String anew = ANEW + left.get().substring(0, ANEW_DIGITS);
@@ -260,10 +268,13 @@ final class Clusters {
     }
     throw new NotReady(
         "LeftBehind",
-        "the zone of a resource that is gone is served under this name: the annotation %s: %s takes that away and begins anew%s"
-            .formatted(
-                ID, anew, isGiven ? ", and %s: %s goes on with it".formatted(ID, left.get()) : ""),
+        "the zone of a resource that is gone is served under this name: the annotation %s: %s takes that away and begins anew, and %s: %s goes on with it"
+            .formatted(ID, anew, ID, left.get()),
         SOON);
+  }
+
+  private boolean isLeftBehind(String id) {
+    return resources.all(DnsZone.class).map(Clusters::id).noneMatch(id::equals);
   }
 
   private static Optional<String> annotation(DnsZone zone) {
@@ -446,6 +457,16 @@ final class Clusters {
   /** Whether somebody else runs it. */
   boolean isExternal(Place place) {
     return external(place).isPresent();
+  }
+
+  /**
+   * Whether anything may answer there. What looks like a release of the chart in a zone's own
+   * namespace may have been made by who has made the zone.
+   */
+  boolean isOfStranger(DnsZone zone, Place place) {
+    return isExternal(place)
+        || (zone.getSpec().clusterProviderRef() == null
+            && resources.find(Bind9Cluster.class, place.namespace, place.name).isEmpty());
   }
 
   /** Where the cluster's Service for updates is. */

@@ -6,7 +6,9 @@ import dev.zonekeeper.operator.resource.UpdateKeyStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Which keys a resource has at a moment. A new one has a new name, so that both can be taken for a
@@ -22,12 +24,17 @@ record Rotation(String now, Instant since, Optional<String> before, Optional<Str
   /** Before the number of a key that is not the first; no resource has it in its name. */
   private static final String ROTATED = "_";
 
-  /** What follows on its status. */
-  static Rotation of(UpdateKey key, Instant moment) {
+  /**
+   * What follows on its status.
+   *
+   * @param there its keys at the cluster: it goes on with the last when it comes from a backup
+   */
+  static Rotation of(UpdateKey key, Instant moment, List<String> there) {
     UpdateKeyStatus status = key.getStatus();
     Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
     if (status == null || status.keyName() == null) {
-      return new Rotation(name(key, 1), second, Optional.empty(), Optional.empty());
+      int last = there.stream().mapToInt(Rotation::number).max().orElse(1);
+      return new Rotation(name(key, last), second, Optional.empty(), Optional.empty());
     }
     Rotation last =
         new Rotation(
@@ -70,9 +77,23 @@ record Rotation(String now, Instant since, Optional<String> before, Optional<Str
 
   /** The name of the key that takes the place of this one. */
   static String after(UpdateKey key, String name) {
+    return name(key, number(name) + 1);
+  }
+
+  private static int number(String name) {
     String resource = name.substring(0, name.lastIndexOf('.'));
     int at = resource.lastIndexOf(ROTATED);
-    return name(key, at < 0 ? 2 : Integer.parseInt(resource.substring(at + 1)) + 1);
+    return at < 0 ? 1 : Integer.parseInt(resource.substring(at + 1));
+  }
+
+  /** Whether a key of that name is one that the resource has, had or will have. */
+  static boolean isOf(UpdateKey key, String name) {
+    return name.matches(
+        "%s(%s[0-9]{1,9})?[.]%s"
+            .formatted(
+                Pattern.quote(key.getMetadata().getName()),
+                ROTATED,
+                key.getMetadata().getNamespace()));
   }
 
   /** Of this namespace's resource and no other. */

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -26,11 +28,15 @@ final class SerialWatch implements AutoCloseable {
   /** More for each zone: idle ones shall cost next to nothing, however many there are. */
   private static final Duration PER_ZONE = Duration.ofMillis(2);
 
+  /** So many rounds without an answer are no takeover; the status shall tell of it. */
+  private static final int LASTS = 4;
+
+  private final Set<NameServer> beingAsked = ConcurrentHashMap.newKeySet();
   private final Map<String, Watched> zones = new ConcurrentHashMap<>();
   private final Silence silence;
   private Thread thread;
 
-  private record Watched(ZoneContent content, Runnable look) {}
+  private record Watched(ZoneContent content, Runnable look, AtomicInteger failures) {}
 
   /** Asks nobody who is known to be silent. */
   SerialWatch(Silence silence) {
@@ -48,7 +54,7 @@ final class SerialWatch implements AutoCloseable {
    * @param id of its resource
    */
   void watch(String id, ZoneContent content, Runnable look) {
-    zones.putIfAbsent(id, new Watched(content, look));
+    zones.putIfAbsent(id, new Watched(content, look, new AtomicInteger()));
   }
 
   void forget(String id) {
@@ -65,12 +71,11 @@ final class SerialWatch implements AutoCloseable {
               .ifPresent(
                   server -> byServer.computeIfAbsent(server, _ -> new ArrayList<>()).add(zone));
         }
-        List<Thread> asking = new ArrayList<>();
-        byServer.forEach((server, all) ->
-            asking.add(Thread.ofVirtual().name("serials-of-one").start(() -> ask(server, all))));
-        for (Thread one : asking) {
-          one.join();
-        }
+        byServer.forEach((server, all) -> {
+          if (beingAsked.add(server)) {
+            Thread.ofVirtual().name("serials-of-one").start(() -> ask(server, all));
+          }
+        });
         Thread.sleep(ROUND.plus(PER_ZONE.multipliedBy(zones.size())));
       }
     } catch (InterruptedException e) {
@@ -86,23 +91,30 @@ final class SerialWatch implements AutoCloseable {
               : Serials.of(server, all.stream().map(zone -> zone.content.zone()).toList());
       for (Watched zone : all) {
         Long serial = serials.get(zone.content.zone());
-        if (serial == null ? isNews(server, zone.content) : zone.content.isNews(serial)) {
+        if (serial == null ? isNews(server, zone) : answers(zone, serial)) {
           zone.content.doubt();
           zone.look.run();
         }
       }
     } catch (RuntimeException e) {
       LOG.error("zones could not be watched; they are in the next round", e);
+    } finally {
+      beingAsked.remove(server);
     }
   }
 
-  private boolean isNews(NameServer server, ZoneContent zone) {
+  private boolean answers(Watched zone, long serial) {
+    zone.failures.set(0);
+    return zone.content.isNews(serial);
+  }
+
+  private boolean isNews(NameServer server, Watched zone) {
     try {
       silence.check(server);
-      return zone.isNews(server.soa(zone.zone()).getSerial());
+      return answers(zone, server.soa(zone.content.zone()).getSerial());
     } catch (ServerFailure failure) {
       silence.note(server, failure);
-      return failure.reason() == Reason.NOT_SERVED; // any other is over when it answers again
+      return failure.reason() == Reason.NOT_SERVED || zone.failures.incrementAndGet() == LASTS;
     }
   }
 

@@ -2,27 +2,32 @@ package dev.zonekeeper.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
  * The servers that somebody else runs, together: whoever names some that do not answer must not
- * take the time of all zones.
+ * take the time of all zones, nor all places from other namespaces.
  */
 final class Strangers {
   /** The reason of who must wait for a place. */
   static final String WAITING = "Waiting";
 
-  private static final int AT_A_TIME = 8;
+  private static final int AT_A_TIME = 24;
+  private static final int OF_ONE_NAMESPACE = 8;
 
   /** Should all who were called not come. */
   private static final Duration AT_THE_LATEST = Duration.ofSeconds(30);
 
   private final Resources resources;
   private final SequencedMap<String, HasMetadata> waiting = new LinkedHashMap<>();
-  private int free = AT_A_TIME;
+
+  /** The namespace of each who has a place. */
+  private final List<String> taken = new ArrayList<>();
 
   Strangers(Resources resources) {
     this.resources = resources;
@@ -45,23 +50,30 @@ final class Strangers {
     try {
       return deed.run();
     } finally {
-      leave().ifPresent(resources::ring);
+      leave(resource).ifPresent(resources::ring);
     }
   }
 
   private synchronized void enter(HasMetadata resource) throws NotReady {
-    if (free == 0) {
+    if (!hasPlace(resource)) {
       waiting.put(resource.getMetadata().getUid(), resource);
       throw new NotReady(
           WAITING, "other servers outside of the cluster are being asked", AT_THE_LATEST);
     }
     waiting.remove(resource.getMetadata().getUid());
-    free--;
+    taken.add(resource.getMetadata().getNamespace());
   }
 
-  /** Returns who has waited longest. */
-  private synchronized Optional<HasMetadata> leave() {
-    free++;
-    return Optional.ofNullable(waiting.pollFirstEntry()).map(Map.Entry::getValue);
+  private boolean hasPlace(HasMetadata resource) {
+    return taken.size() < AT_A_TIME
+        && Collections.frequency(taken, resource.getMetadata().getNamespace()) < OF_ONE_NAMESPACE;
+  }
+
+  /** Returns who has waited longest, of those who may come now. */
+  private synchronized Optional<HasMetadata> leave(HasMetadata resource) {
+    taken.remove(resource.getMetadata().getNamespace());
+    Optional<HasMetadata> next = waiting.values().stream().filter(this::hasPlace).findFirst();
+    next.ifPresent(one -> waiting.remove(one.getMetadata().getUid()));
+    return next;
   }
 }

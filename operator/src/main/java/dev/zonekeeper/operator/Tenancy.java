@@ -44,12 +44,21 @@ final class Tenancy {
         .toList();
   }
 
-  /** Whether the provider lets the namespace have the zone. */
+  /**
+   * Whether the provider lets the namespace have the zone. What it names for one is not among the
+   * zones that nobody has.
+   */
   static boolean allows(ClusterBind9Provider.Spec provider, String namespace, Name zone) {
     return namespace.equals(provider.namespace())
         || tenants(provider, namespace)
             .anyMatch(tenant ->
-                tenant.zones() == null || tenant.zones().stream().anyMatch(top -> isIn(zone, top)));
+                tenant.zones() == null
+                    ? provider.tenants().stream().noneMatch(other -> names(other, zone))
+                    : names(tenant, zone));
+  }
+
+  private static boolean names(Tenant tenant, Name zone) {
+    return tenant.zones() != null && tenant.zones().stream().anyMatch(top -> isIn(zone, top));
   }
 
   private static Stream<Tenant> tenants(ClusterBind9Provider.Spec provider, String namespace) {

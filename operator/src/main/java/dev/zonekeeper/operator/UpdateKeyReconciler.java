@@ -32,10 +32,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 
@@ -55,6 +57,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private final Statuses statuses;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
+  private final Map<String, Object> turns = new ConcurrentHashMap<>();
 
   UpdateKeyReconciler(
       Resources resources,
@@ -204,7 +207,15 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       throw new NotReady(
           "External", "somebody else runs the server of these zones, and makes its keys");
     }
-    Rotation names = Rotation.of(key, clock.instant());
+    ClusterWishes wishes = clusters.wishes(purpose.place);
+    NamespaceKeys there = new NamespaceKeys(key, wishes.keys());
+    Rotation names = Rotation.of(key, clock.instant(), there.own());
+    if (there.isTaken(names.now())) {
+      throw new NotReady(
+          "NameTaken",
+          "the cluster has a key %s for itself; give this resource another name"
+              .formatted(names.now()));
+    }
     UpdateKeyStatus next =
         new UpdateKeyStatus(
             key.getStatus() == null ? null : key.getStatus().conditions(),
@@ -217,20 +228,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     if (was.isEmpty() || !was.get().equals(purpose.place)) {
       note(key, context, next); // whoever deletes it must know where it is, from the beginning
     }
-    ClusterWishes wishes = clusters.wishes(purpose.place);
-    boolean transfers = Rights.transfers(key.getSpec()) && !purpose.grants.isEmpty();
-    TsigKey secret =
-        wishes.clientKey(name(names.now())).orElseGet(() -> TsigKey.generate(names.now(), random));
-    wishes.clientKey(secret, purpose.grants, transfers);
-    if (names.before().isPresent()) {
-      Optional<TsigKey> before = wishes.clientKey(name(names.before().get()));
-      if (before.isPresent()) {
-        wishes.clientKey(before.get(), purpose.grants, transfers);
-      }
-    }
-    if (names.gone().isPresent()) {
-      wishes.withoutClientKey(name(names.gone().get()));
-    }
+    TsigKey secret = ask(key, purpose, names, wishes);
     if (purpose.missing.isPresent()) {
       throw purpose.missing.get();
     }
@@ -272,6 +270,42 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         .next(key, ready)
         .rescheduleAfter(
             Duration.ofMillis(Math.clamp(due.toMillis(), SOON.toMillis(), LOOK.toMillis())));
+  }
+
+  /** The keys of a namespace one after the other: each must see what the others have taken. */
+  private TsigKey ask(UpdateKey key, Purpose purpose, Rotation names, ClusterWishes wishes)
+      throws NotReady, IOException, ConfigException {
+    String namespace = key.getMetadata().getNamespace();
+    if (namespace.equals(purpose.place.namespace())) {
+      return askNow(key, purpose, names, wishes);
+    }
+    synchronized (turns.computeIfAbsent(namespace, _ -> new Object())) {
+      new NamespaceKeys(key, wishes.keys()).checkShare(purpose.grants);
+      return askNow(key, purpose, names, wishes);
+    }
+  }
+
+  /** Has the cluster take these keys of the resource, and no others. Returns the one of now. */
+  private TsigKey askNow(UpdateKey key, Purpose purpose, Rotation names, ClusterWishes wishes)
+      throws IOException, ConfigException {
+    boolean transfers = Rights.transfers(key.getSpec()) && !purpose.grants.isEmpty();
+    TsigKey secret =
+        wishes.clientKey(name(names.now())).orElseGet(() -> TsigKey.generate(names.now(), random));
+    wishes.clientKey(secret, purpose.grants, transfers);
+    if (names.before().isPresent()) {
+      Optional<TsigKey> before = wishes.clientKey(name(names.before().get()));
+      if (before.isPresent()) {
+        wishes.clientKey(before.get(), purpose.grants, transfers);
+      }
+    }
+    Set<String> gone = new HashSet<>(new NamespaceKeys(key, wishes.keys()).own());
+    names.gone().ifPresent(gone::add);
+    gone.remove(names.now());
+    names.before().ifPresent(gone::remove);
+    for (String name : gone) {
+      wishes.withoutClientKey(name(name));
+    }
+    return secret;
   }
 
   private void tell(UpdateKey key, Rotation names) {
@@ -395,7 +429,12 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     resources.awaitComplete();
     Optional<Place> place = placeWas(key);
     if (place.isPresent()) {
-      takeAway(key, place.get());
+      try {
+        takeAway(key, place.get());
+      } catch (IOException | ConfigException failed) {
+        events.tell(key, true, "NotRevoked", "the cluster may take it yet: " + failed.getMessage());
+        throw failed;
+      }
       tellRevoked(key, key.getStatus().keyName());
     }
     return DeleteControl.defaultDelete();
@@ -409,10 +448,14 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     UpdateKeyStatus status = key.getStatus();
     try {
       ClusterWishes wishes = clusters.wishes(place);
-      withoutKey(wishes, status.keyName());
-      withoutKey(wishes, Rotation.after(key, status.keyName())); // half made
-      if (status.previousKeyName() != null) {
-        withoutKey(wishes, status.previousKeyName());
+      NamespaceKeys there = new NamespaceKeys(key, wishes.keys());
+      Set<String> names = new HashSet<>(there.own());
+      names.add(status.keyName());
+      names.add(Rotation.after(key, status.keyName())); // half made
+      Optional.ofNullable(status.previousKeyName()).ifPresent(names::add);
+      names.removeIf(there::isTaken);
+      for (String name : names) {
+        withoutKey(wishes, name);
       }
     } catch (NotReady | IOException failed) {
       if (clusters.isThere(place)) {

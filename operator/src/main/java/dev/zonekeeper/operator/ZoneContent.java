@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
@@ -134,6 +135,9 @@ final class ZoneContent {
     if (!declared.equals(last) || System.nanoTime() - refusedAt > TRY_AGAIN.toNanos()) {
       refused = Map.of();
     }
+    Set<SetKey> differ = difference.changes().stream().map(Change::key).collect(Collectors.toSet());
+    refused = new HashMap<>(refused);
+    refused.keySet().retainAll(differ);
     List<Change> changes =
         difference.changes().stream().filter(one -> !refused.containsKey(one.key())).toList();
     Set<SetKey> next = new HashSet<>(declared.sets().keySet());

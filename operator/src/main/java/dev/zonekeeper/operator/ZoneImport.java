@@ -4,6 +4,7 @@ import dev.zonekeeper.operator.content.Claim;
 import dev.zonekeeper.operator.content.Declared;
 import dev.zonekeeper.operator.content.Difference;
 import dev.zonekeeper.operator.content.Refusal;
+import dev.zonekeeper.operator.content.Room;
 import dev.zonekeeper.operator.content.SetKey;
 import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.DnsZoneSpec;
@@ -87,9 +88,11 @@ final class ZoneImport {
     try {
       NameServer from = clusters.outside(namespace, server.address(), server.keySecret());
       var _ = from.soa(name);
+      Room room = new Room();
       from.transfer(
           name,
           record -> {
+            room.take(record);
             records.add(record);
             if (records.size() > MOST_RECORDS) {
               throw new IllegalArgumentException(

@@ -139,7 +139,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       throws InterruptedException {
     resources.awaitComplete();
     try {
-      return clusters.isExternal(clusters.placeOf(zone, ZoneClaims.name(zone)))
+      return clusters.isOfStranger(zone, clusters.placeOf(zone, ZoneClaims.name(zone)))
           ? strangers.with(zone, () -> bring(zone, context))
           : bring(zone, context);
     } catch (NotReady no) {
@@ -284,7 +284,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
           "ImportFailed", "importFrom: the zone was there already, and stays what it is");
     }
     Map<SetKey, Refusal> refused =
-        zone.getSpec().importFrom().server() == null
+        zone.getSpec().importFrom().server() == null || clusters.isOfStranger(zone, target.place())
             ? imports.bring(zone, name, target.server())
             : strangers.with(zone, () -> imports.bring(zone, name, target.server()));
     note(zone, context, at(zone, target, true, status(zone).declared()));

@@ -397,7 +397,7 @@ public final class BindyBridge implements AutoCloseable {
 
   /** It may ask for something else now, or for nothing that can be: that deletes no zone. */
   private boolean hasSource(GenericKubernetesResource ours) {
-    Set<String> sources = Set.of(annotation(ours, OF).orElse("").split(" "));
+    List<String> sources = List.of(annotation(ours, OF).orElse("").split(" "));
     String namespace = ours.getMetadata().getNamespace();
     return theirs.stream()
         .flatMap(kind -> kind.getStore().list().stream())

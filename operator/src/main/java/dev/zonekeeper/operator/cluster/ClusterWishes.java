@@ -43,6 +43,9 @@ public final class ClusterWishes {
   /** That of a zone that a resource has asked for; commands make shorter ones. */
   private static final Pattern RESOURCE = Pattern.compile("[0-9a-f]{32}");
 
+  /** The same for the file of a key. */
+  private static final Pattern KEY_FILE = Pattern.compile(".*[.][0-9a-f]{16}[.]key");
+
   private final AddedObjects objects;
   private final Supplier<List<Name>> zonesOfFile;
   private final Supplier<List<Wanted>> declared;
@@ -134,6 +137,15 @@ public final class ClusterWishes {
   /** The id of the resource that a zone was made for; empty: of none. */
   public Optional<String> idOf(Name zone) throws IOException, ConfigException {
     return added(zone).flatMap(ClusterFile.Zone::id).filter(ClusterWishes::isOfResource);
+  }
+
+  /** The ids of the resources that zones above this name were made for. */
+  public List<String> idsAbove(Name zone) throws IOException, ConfigException {
+    return now().zones().stream()
+        .filter(other -> zone.subdomain(other.name()))
+        .flatMap(other -> other.id().stream())
+        .filter(ClusterWishes::isOfResource)
+        .toList();
   }
 
   /** The zones that are the cluster's own: of its values, or added by command. */
@@ -393,6 +405,16 @@ public final class ClusterWishes {
       file = objects.fileOf(name);
     }
     return file.isPresent() ? objects.key(file.get()) : Optional.empty();
+  }
+
+  /** The keys that are asked for, by anybody. */
+  public List<Additions.Key> keys() throws IOException, ConfigException {
+    return now().keys();
+  }
+
+  /** Whether it was made here, and not by a command or by the chart. */
+  public static boolean isMadeHere(Additions.Key key) {
+    return key.file().filter(file -> KEY_FILE.matcher(file.toString()).matches()).isPresent();
   }
 
   /** Has a key of clients refused from now on. */

@@ -31,8 +31,10 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
    *
    * @param from empty: there is none
    * @param to empty: it goes
+   * @param isOwn whether it is to be so whatever somebody else has put there meanwhile
    */
-  public record Change(SetKey key, Optional<RecordSet> from, Optional<RecordSet> to) {}
+  public record Change(
+      SetKey key, Optional<RecordSet> from, Optional<RecordSet> to, boolean isOwn) {}
 
   /**
    * Compares.
@@ -52,24 +54,22 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
     for (SetKey key : gone) {
       RecordSet there = now.at(key);
       if (there != null) {
-        put(changes, new Change(key, Optional.of(there), Optional.empty()));
+        put(changes, new Change(key, Optional.of(there), Optional.empty(), true));
       }
     }
     Map<SetKey, Refusal> inTheWay = new HashMap<>();
     for (var set : declared.sets().entrySet()) {
       SetKey key = set.getKey();
+      boolean isOwn = before.contains(key) || takesOver.test(key);
       Optional<Refusal> no =
           against(key, gone, now)
-              .or(() ->
-                  before.contains(key) || takesOver.test(key)
-                      ? Optional.empty()
-                      : others(key, set.getValue(), now));
+              .or(() -> isOwn ? Optional.empty() : others(key, set.getValue(), now));
       if (no.isPresent()) {
         inTheWay.put(key, no.get());
       } else if (!set.getValue().equals(now.at(key))) {
         put(
             changes,
-            new Change(key, Optional.ofNullable(now.at(key)), Optional.of(set.getValue())));
+            new Change(key, Optional.ofNullable(now.at(key)), Optional.of(set.getValue()), isOwn));
       }
     }
     return new Difference(changes.values().stream().flatMap(List::stream).toList(), inTheWay);

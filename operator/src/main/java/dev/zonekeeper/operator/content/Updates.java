@@ -70,6 +70,9 @@ public final class Updates {
     changes.add(change);
     SetKey key = change.key();
     Set<Record> next = change.to().map(RecordSet::records).orElse(Set.of());
+    if (!change.isOwn()) {
+      onlyIfAsSeen(change);
+    }
     boolean isNameServers = key.equals(new SetKey(zone, Type.NS));
     if (!isNameServers) {
       update.delete(key.name(), key.type());
@@ -85,6 +88,18 @@ public final class Updates {
           update.delete(old);
         }
       }
+    }
+  }
+
+  /** RFC 2136 2.4.2 and 2.4.3. */
+  private void onlyIfAsSeen(Change change) {
+    if (change.from().isEmpty()) {
+      update.absent(change.key().name(), change.key().type());
+      size += FIELDS + change.key().name().length();
+    }
+    for (Record seen : change.from().map(RecordSet::records).orElse(Set.of())) {
+      update.present(withTtl(seen, 0));
+      size += seen.toWire(Section.PREREQ).length;
     }
   }
 

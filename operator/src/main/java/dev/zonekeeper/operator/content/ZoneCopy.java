@@ -17,6 +17,7 @@ import org.xbill.DNS.Type;
 public final class ZoneCopy {
   private final Set<Name> names;
   private final Map<Name, Map<Integer, RecordSet>> sets = new HashMap<>();
+  private final Room room = new Room();
   private SOARecord soa;
 
   /** Of these names; the records are to come. */
@@ -29,6 +30,7 @@ public final class ZoneCopy {
     if (record instanceof SOARecord head) {
       soa = head;
     } else if (record.getDClass() == DClass.IN && names.contains(record.getName())) {
+      room.take(record);
       sets.computeIfAbsent(record.getName(), _ -> new HashMap<>())
           .merge(
               record.getType(),
