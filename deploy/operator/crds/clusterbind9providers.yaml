@@ -65,7 +65,7 @@ spec:
                       minItems: 1
                       type: array
                     zones:
-                      description: "The zones that they may have: these, and all below them. Not set: whichever nobody else has."
+                      description: "The zones that they may have: these, and all below them. Not set: whichever nobody else has or is given."
                       items:
                         maxLength: 253
                         pattern: "^[A-Za-z0-9_]([A-Za-z0-9_./-]*[A-Za-z0-9_])?$"

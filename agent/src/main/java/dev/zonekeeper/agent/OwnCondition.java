@@ -46,6 +46,10 @@ final class OwnCondition {
     diskFails = fails;
   }
 
+  boolean hasRoom() {
+    return hasRoom;
+  }
+
   /** named does not write what a leader has to: another member shall lead, if one can. */
   void cannotLead() {
     fitFrom = System.nanoTime() + UNFIT.toNanos();

@@ -547,6 +547,9 @@ final class PrimaryMember
       Thread.sleep(UPKEEP_EVERY);
       condition.report();
       if (election.standing().role() instanceof Role.Leading) {
+        if (!condition.hasRoom()) {
+          desk.forgetRefusals();
+        }
         Set<MemberId> alive = others.primaries();
         Optional<Lease> now = election.standing().lastSeenLease();
         desk.feed(alive, others.secondaries(), now.map(Lease::inSync).orElse(alive));

@@ -219,7 +219,7 @@ public record ClusterStatus(
         .map(
             other -> other.name() + " can: give it the lead (switchover --to " + other.name() + ")")
         .orElse(
-            "Nobody who may have its last state can: take the zone out, and add it from a good copy (zone remove, zone add --file)");
+            "Nobody who may have its last state can: mend its files and restart that member, or take the zone out, and add it from a good copy (zone remove, zone add --file)");
   }
 
   private static ZoneSerial serialOf(String zone, MemberStatus member) {

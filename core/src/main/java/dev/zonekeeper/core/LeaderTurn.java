@@ -67,12 +67,13 @@ final class LeaderTurn {
     Map<MemberId, Boolean> joining = new HashMap<>(t.s.joining);
     joining.keySet().removeAll(lease.inSync());
     joining.keySet().removeIf(member -> !Membership.isToBe(t, member.name()));
-    t.s.joining = Map.copyOf(joining);
     Set<MemberId> lagging = new HashSet<>(t.s.lagging);
     lagging.retainAll(lease.inSync());
-    if (lease.epoch() != before.epoch()) {
+    if (lease.epoch() != before.epoch() && !lagging.isEmpty()) {
       lagging.clear(); // all are asked anew
+      joining.replaceAll((_, _) -> false); // and nobody comes in before they have answered
     }
+    t.s.joining = Map.copyOf(joining);
     t.s.lagging = Set.copyOf(lagging);
   }
 

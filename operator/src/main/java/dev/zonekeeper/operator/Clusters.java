@@ -121,13 +121,15 @@ final class Clusters {
                 new NotReady(
                     "ClusterNotFound",
                     "there is no ClusterBind9Provider " + spec.clusterProviderRef()));
-    if (!Tenancy.allows(provider.getSpec(), namespace, name)) {
+    Place place = new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef());
+    if (!Tenancy.allows(
+        provider.getSpec(), namespace, name, placeWas(zone).equals(Optional.of(place)))) {
       throw new NotReady(
           "NotAllowed",
           "ClusterBind9Provider %s does not let namespace %s have zone %s (tenants)"
               .formatted(spec.clusterProviderRef(), namespace, name.toString(true)));
     }
-    return new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef());
+    return place;
   }
 
   /** Whether a zone asks for this cluster, and may. */
@@ -200,11 +202,13 @@ final class Clusters {
     switch (owner) {
       case THIS -> {}
       case ANOTHER -> {
-        inherit(zone, name, cluster, isGiven);
+        inherit(zone, name, cluster);
         throw new NotReady("DuplicateZone", "another resource has it, or had it just now", SOON);
       }
       case NOBODY -> {
-        if (!isGiven && isAllSeen && cluster.idsAbove(name).stream().anyMatch(this::isLeftBehind)) {
+        if (!Tenancy.isGivenAlone(zone, name, resources)
+            && isAllSeen
+            && cluster.idsAbove(name).stream().anyMatch(this::isLeftBehind)) {
           throw new NotReady("ZoneTaken", "it lies within the zone of a resource that is gone");
         }
         if (leftOver.stays(zone, name, new NameServer(updates(place), Optional.empty()), isGiven)) {
@@ -248,16 +252,16 @@ final class Clusters {
    * Has a zone that was made for a resource which is gone, because somebody took its finalizer off,
    * or which came back from a backup as another one.
    */
-  private void inherit(DnsZone zone, Name name, ClusterWishes cluster, boolean isGiven)
+  private void inherit(DnsZone zone, Name name, ClusterWishes cluster)
       throws NotReady, IOException, ConfigException {
     Optional<String> left = cluster.idOf(name);
     if (!isAllSeen || left.filter(this::isLeftBehind).isEmpty()) {
       return;
     }
-    if (!isGiven) {
+    if (!Tenancy.isGivenAlone(zone, name, resources)) {
       throw new NotReady(
           "LeftBehind",
-          "the zone of a resource that is gone is served under this name; the provider can give it by name (tenants: zones)");
+          "the zone of a resource that is gone is served under this name; the provider can give it to this namespace alone (tenants: zones)");
     }
     // Of this one only: the annotation may come back from a backup, too.
     String anew = ANEW + left.get().substring(0, ANEW_DIGITS);

@@ -5,6 +5,8 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.operator.cluster.ClusterWishes;
 import dev.zonekeeper.operator.resource.UpdateKey;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The keys at a cluster that are named after the namespace of a resource. */
 final class NamespaceKeys {
@@ -36,6 +38,16 @@ final class NamespaceKeys {
         .map(NamespaceKeys::name)
         .filter(name -> Rotation.isOf(resource, name))
         .toList();
+  }
+
+  /** Those of the rights that the resource has already. */
+  List<ClusterFile.Grant> thoseGiven(List<ClusterFile.Grant> grants) {
+    Set<ClusterFile.Grant> given =
+        all.stream()
+            .filter(key -> Rotation.isOf(resource, name(key)))
+            .flatMap(key -> key.grants().stream())
+            .collect(Collectors.toSet());
+    return grants.stream().filter(given::contains).distinct().toList();
   }
 
   /** Whether the cluster has a key of that name for itself. */

@@ -34,7 +34,8 @@ record Rotation(String now, Instant since, Optional<String> before, Optional<Str
     Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
     if (status == null || status.keyName() == null) {
       int last = there.stream().mapToInt(Rotation::number).max().orElse(1);
-      return new Rotation(name(key, last), second, Optional.empty(), Optional.empty());
+      Optional<String> before = Optional.of(name(key, last - 1)).filter(there::contains);
+      return new Rotation(name(key, last), second, before, Optional.empty());
     }
     Rotation last =
         new Rotation(

@@ -8,8 +8,13 @@ import dev.zonekeeper.operator.resource.Conditions;
 import dev.zonekeeper.operator.resource.DnsZone;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
@@ -47,14 +52,42 @@ final class Tenancy {
   /**
    * Whether the provider lets the namespace have the zone. What it names for one is not among the
    * zones that nobody has.
+   *
+   * @param hasIt whether it was let in with that zone before
    */
-  static boolean allows(ClusterBind9Provider.Spec provider, String namespace, Name zone) {
+  static boolean allows(
+      ClusterBind9Provider.Spec provider, String namespace, Name zone, boolean hasIt) {
     return namespace.equals(provider.namespace())
         || tenants(provider, namespace)
             .anyMatch(tenant ->
                 tenant.zones() == null
-                    ? provider.tenants().stream().noneMatch(other -> names(other, zone))
+                    ? hasIt || provider.tenants().stream().noneMatch(other -> names(other, zone))
                     : names(tenant, zone));
+  }
+
+  /** As {@link #isGiven}, and no other namespace is given it by as long a name. */
+  static boolean isGivenAlone(DnsZone zone, Name name, Resources resources) {
+    return zone.getSpec().clusterProviderRef() == null
+        || resources
+            .find(ClusterBind9Provider.class, null, zone.getSpec().clusterProviderRef())
+            .filter(provider ->
+                givenTo(provider.getSpec(), name).equals(Set.of(zone.getMetadata().getNamespace())))
+            .isPresent();
+  }
+
+  /** The namespaces of the longest name that the provider has for a zone. */
+  static Set<String> givenTo(ClusterBind9Provider.Spec provider, Name zone) {
+    TreeMap<Integer, Set<String>> byLabels = new TreeMap<>(Map.of(0, Set.of()));
+    for (Tenant tenant : Objects.requireNonNullElse(provider.tenants(), List.<Tenant>of())) {
+      for (String top : Objects.requireNonNullElse(tenant.zones(), List.<String>of())) {
+        if (isIn(zone, top)) {
+          byLabels
+              .computeIfAbsent(ClusterFile.domain(top).labels(), _ -> new HashSet<>())
+              .addAll(tenant.namespaces());
+        }
+      }
+    }
+    return byLabels.lastEntry().getValue();
   }
 
   private static boolean names(Tenant tenant, Name zone) {

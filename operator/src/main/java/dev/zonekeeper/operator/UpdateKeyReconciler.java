@@ -106,7 +106,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
    * @param missing the first grant that cannot be given now, and why
    */
   private record Purpose(
-      Place place, List<Name> zones, List<ClusterFile.Grant> grants, Optional<NotReady> missing) {}
+      Place place, List<Name> zones, List<ClusterFile.Grant> grants, Optional<NotReady> missing) {
+    Purpose with(List<ClusterFile.Grant> others) {
+      return new Purpose(place, zones, others, missing);
+    }
+  }
 
   /** Rights that cannot be given are left out: whoever had them may not have them any more. */
   private Purpose purpose(UpdateKey key) throws NotReady, IOException {
@@ -280,7 +284,15 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       return askNow(key, purpose, names, wishes);
     }
     synchronized (turns.computeIfAbsent(namespace, _ -> new Object())) {
-      new NamespaceKeys(key, wishes.keys()).checkShare(purpose.grants);
+      NamespaceKeys there = new NamespaceKeys(key, wishes.keys());
+      try {
+        there.checkShare(purpose.grants);
+      } catch (NotReady tooMany) {
+        if (!there.own().isEmpty()) { // rights that end do so all the same
+          askNow(key, purpose.with(there.thoseGiven(purpose.grants)), names, wishes);
+        }
+        throw tooMany;
+      }
       return askNow(key, purpose, names, wishes);
     }
   }

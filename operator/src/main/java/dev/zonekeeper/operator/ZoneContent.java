@@ -37,6 +37,7 @@ final class ZoneContent {
   private Set<SetKey> kept;
   private Optional<ZoneCopy> copy = Optional.empty();
   private Declared last;
+  private List<Change> unsure = List.of();
 
   /** What the server did not want: it may when another record is there, such as an MX's address. */
   private Map<SetKey, Refusal> refused = Map.of();
@@ -130,6 +131,7 @@ final class ZoneContent {
     server = at;
     Declared declared = goal.declared;
     ZoneCopy now = now(declared);
+    disown(now);
     Difference difference = Difference.of(zone, declared, kept, goal.takesOver, now);
     Optional<SOARecord> soa = goal.head.apply(now.soa());
     if (!declared.equals(last) || System.nanoTime() - refusedAt > TRY_AGAIN.toNanos()) {
@@ -157,7 +159,9 @@ final class ZoneContent {
       serial = -1;
       refusedAt = refused.isEmpty() ? System.nanoTime() : refusedAt;
       Map<SetKey, Refusal> all = new HashMap<>(refused);
+      unsure = changes.stream().filter(one -> !one.isOwn()).toList();
       all.putAll(Delivery.send(at, zone, changes, soa));
+      unsure = List.of();
       refused = all;
       serialNow = at.soa(zone).getSerial();
       toldAt = 0;
@@ -185,6 +189,14 @@ final class ZoneContent {
     Map<SetKey, Refusal> notThere = new HashMap<>(refused);
     notThere.putAll(difference.inTheWay());
     return new Outcome(notThere, repaired, serialNow);
+  }
+
+  /** A set that was sent without an answer, and is not there, may be somebody else's by now. */
+  private void disown(ZoneCopy now) {
+    Set<SetKey> left = new HashSet<>(kept);
+    unsure.stream().filter(one -> !now.has(one)).map(Change::key).forEach(left::remove);
+    kept = Set.copyOf(left);
+    unsure = List.of();
   }
 
   /** What the zone has at all names that matter, as it was when its serial was last another one. */

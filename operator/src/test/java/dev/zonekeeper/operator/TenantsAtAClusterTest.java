@@ -52,9 +52,29 @@ final class TenantsAtAClusterTest {
                 new Tenant(List.of("shop"), List.of("example.org")),
                 new Tenant(List.of("*"), null)));
 
-    assertThat(Tenancy.allows(provider, "shop", ClusterFile.domain("www.example.org"))).isTrue();
-    assertThat(Tenancy.allows(provider, "guest", ClusterFile.domain("www.example.org"))).isFalse();
-    assertThat(Tenancy.allows(provider, "guest", ClusterFile.domain("example.net"))).isTrue();
+    assertThat(Tenancy.allows(provider, "shop", ClusterFile.domain("www.example.org"), false))
+        .isTrue();
+    assertThat(Tenancy.allows(provider, "guest", ClusterFile.domain("www.example.org"), false))
+        .isFalse();
+    assertThat(Tenancy.allows(provider, "guest", ClusterFile.domain("example.net"), false))
+        .isTrue();
+  }
+
+  @Test
+  void a_zone_is_of_the_namespaces_that_have_the_longest_name_for_it() {
+    var provider =
+        new ClusterBind9Provider.Spec(
+            "dns",
+            "demo",
+            List.of(
+                new Tenant(List.of("*"), List.of("apps.example")),
+                new Tenant(List.of("shop"), List.of("shop.apps.example"))));
+
+    assertThat(Tenancy.givenTo(provider, ClusterFile.domain("www.shop.apps.example")))
+        .containsExactly("shop");
+    assertThat(Tenancy.givenTo(provider, ClusterFile.domain("blog.apps.example")))
+        .containsExactly("*");
+    assertThat(Tenancy.givenTo(provider, ClusterFile.domain("example.org"))).isEmpty();
   }
 
   @Test
@@ -71,6 +91,7 @@ final class TenantsAtAClusterTest {
 
     assertThat(there.own()).containsExactly("k_9.shop", "k_10.shop");
     assertThat(Rotation.of(resource, Instant.EPOCH, there.own()).now()).isEqualTo("k_10.shop");
+    assertThat(Rotation.of(resource, Instant.EPOCH, there.own()).before()).contains("k_9.shop");
   }
 
   @Test

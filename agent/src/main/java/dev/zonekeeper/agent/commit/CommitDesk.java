@@ -36,8 +36,11 @@ public final class CommitDesk implements Commits {
   private static final int RAISED_AT_A_TIME = 4;
   private static final Duration RAISE_AGAIN = Duration.ofMillis(500);
 
-  /** After so many in one epoch named will not raise a zone later, either. */
+  /** After so many in one epoch named will not raise the catalog later, either. */
   private static final int REFUSALS = 5;
+
+  /** The same for another zone, which does not come back by itself once it is given up. */
+  private static final int REFUSALS_OF_A_ZONE = 20;
 
   /** So many zones a member is told of at a time when a term begins. */
   private static final int FIRST_NEWS = 32;
@@ -279,8 +282,13 @@ public final class CommitDesk implements Commits {
     return given;
   }
 
+  /** What named has refused until now says nothing of the zones: the disk is full. */
+  public synchronized void forgetRefusals() {
+    refusals.clear();
+  }
+
   private boolean isInTheWay(ZoneCommitter zone) {
-    return refusals.getOrDefault(zone, 0) >= REFUSALS
+    return refusals.getOrDefault(zone, 0) >= REFUSALS_OF_A_ZONE
         && zone.equals(zones.get(zone.zone()))
         && !zone.zone().equals(ZoneSpec.CATALOG)
         && !zone.isBeingMade()

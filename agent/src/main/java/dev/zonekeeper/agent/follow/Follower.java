@@ -233,7 +233,7 @@ public final class Follower {
     zones.values().forEach(FollowedZone::lead);
     Set<Name> before = notPulled;
     notPulled = pulledAll(atMost) ? Set.of() : damaged();
-    return before.containsAll(notPulled)
+    return (notPulled.isEmpty() || notPulled.equals(before))
         && !notPulled.contains(ZoneSpec.CATALOG)
         && zones.values().stream().noneMatch(FollowedZone::hasLost);
   }

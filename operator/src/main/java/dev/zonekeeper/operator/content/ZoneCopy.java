@@ -3,6 +3,7 @@ package dev.zonekeeper.operator.content;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -47,6 +48,11 @@ public final class ZoneCopy {
   /** Whether all that the zone has at these names is known. */
   public boolean covers(Set<Name> wanted) {
     return names.containsAll(wanted);
+  }
+
+  /** Whether the set is what the change makes of it. */
+  public boolean has(Difference.Change change) {
+    return change.to().equals(Optional.ofNullable(at(change.key())));
   }
 
   RecordSet at(SetKey key) {

@@ -58,7 +58,7 @@ public final class ClusterBind9Provider
           List<@Size(max = 63) String> namespaces,
       @Size(max = 1000)
           @JsonPropertyDescription(
-              "The zones that they may have: these, and all below them. Not set: whichever nobody else has.")
+              "The zones that they may have: these, and all below them. Not set: whichever nobody else has or is given.")
           List<
                   @Size(max = ApiGroup.LONGEST_NAME)
                   @Pattern("^[A-Za-z0-9_]([A-Za-z0-9_./-]*[A-Za-z0-9_])?$") String>
