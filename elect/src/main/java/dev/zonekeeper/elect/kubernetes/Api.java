@@ -17,6 +17,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,7 @@ public final class Api implements AutoCloseable {
   private final Duration limit;
   private final Path authorities;
   private volatile HttpClient client;
+  private byte[] authoritiesRead;
 
   private Api(URI server, Path serviceAccount, Duration limit) throws IOException {
     this.server = server;
@@ -50,7 +52,17 @@ public final class Api implements AutoCloseable {
     this.client = connect();
   }
 
+  /** A client has threads of its own: one for each failure would use up the pod's memory. */
+  private synchronized void heedOtherAuthorities() throws IOException {
+    if (!Arrays.equals(authoritiesRead, Files.readAllBytes(authorities))) {
+      HttpClient before = client;
+      client = connect();
+      before.shutdown();
+    }
+  }
+
   private HttpClient connect() throws IOException {
+    authoritiesRead = Files.readAllBytes(authorities);
     return HttpClient.newBuilder()
         // A connection that leads nowhere is given up with the request that noticed it.
         .version(HttpClient.Version.HTTP_1_1)
@@ -231,7 +243,7 @@ public final class Api implements AutoCloseable {
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       if (cause instanceof SSLException) {
-        client = connect(); // the cluster may have another authority by now
+        heedOtherAuthorities();
       }
       String why = cause.getMessage() == null ? "it cannot be reached" : cause.getMessage();
       throw new IOException(server + ": " + why, cause);
