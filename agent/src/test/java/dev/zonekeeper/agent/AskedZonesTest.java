@@ -91,7 +91,12 @@ final class AskedZonesTest {
 
   @Test
   void a_few_go_and_one_is_replaced() {
-    assertThat(after("abC", 2, FIVE).gone()).isEqualTo(zones("cde"));
+    assertThat(after("abcD", 2, FIVE).gone()).isEqualTo(zones("de"));
+  }
+
+  @Test
+  void one_that_is_replaced_counts_among_those_that_are_taken_away() {
+    assertThat(after("abC", 2, FIVE).kept()).isEqualTo(zones("cde"));
   }
 
   @Test
