@@ -77,8 +77,8 @@ class PodRolesTest {
 
   @Test
   void an_old_leader_is_found_among_more_pods_than_are_read_at_once() throws IOException {
-    for (int i = 0; i < 120; i++) {
-      pods.create("b" + i, Map.of("role", "of-others"));
+    for (int i = 0; i < 50; i++) {
+      pods.create("b" + i, Map.of("role", "standby"));
     }
     roles("c").leads(2, () -> true);
     await().until(() -> pods.role("c").equals("leader"));

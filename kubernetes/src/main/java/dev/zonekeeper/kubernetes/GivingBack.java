@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the objects with what was added again when one was deleted and made anew. Members alone
- * know all that it had: a list that anybody else makes up would take zones away.
+ * Fills the objects with what was added again when one was emptied, or deleted and made anew.
+ * Members alone know all that it had: a list that anybody else makes up would take zones away.
  */
 final class GivingBack {
   private static final Logger LOG = LoggerFactory.getLogger(GivingBack.class);
@@ -38,16 +38,15 @@ final class GivingBack {
   }
 
   private static boolean isEmptied(Held before, Held now) {
-    return !before.files().isEmpty() && now.files().isEmpty() && !before.uid().equals(now.uid());
+    return !before.files().isEmpty() && now.files().isEmpty();
   }
 
   private void giveBack() {
     try {
       var _ = objects.get().edit(asItWas -> asItWas);
-      LOG.info("an object with added zones or keys was made anew, and has them again");
+      LOG.info("an object with added zones or keys was empty, and has them again");
     } catch (IOException | ConfigException e) {
-      LOG.warn(
-          "an object with added zones or keys was made anew, and stays empty: {}", e.getMessage());
+      LOG.warn("an object with added zones or keys was empty, and stays so: {}", e.getMessage());
     }
   }
 }

@@ -18,6 +18,7 @@ import dev.zonekeeper.operator.resource.DnsZoneSpec;
 import dev.zonekeeper.operator.resource.DnsZoneStatus;
 import dev.zonekeeper.operator.server.NameServer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -208,8 +209,9 @@ final class Clusters {
       case NOBODY -> {
         if (!Tenancy.isGivenAlone(zone, name, resources)
             && isAllSeen
-            && cluster.idsAbove(name).stream().anyMatch(this::isLeftBehind)) {
-          throw new NotReady("ZoneTaken", "it lies within the zone of a resource that is gone");
+            && cluster.idsAbove(name).stream().anyMatch(above -> !isLetIn(above, place))) {
+          throw new NotReady(
+              "ZoneTaken", "it lies within the zone of a resource that is gone", SOON);
         }
         if (leftOver.stays(zone, name, new NameServer(updates(place), Optional.empty()), isGiven)) {
           cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
@@ -275,6 +277,12 @@ final class Clusters {
         "the zone of a resource that is gone is served under this name: the annotation %s: %s takes that away and begins anew, and %s: %s goes on with it"
             .formatted(ID, anew, ID, left.get()),
         SOON);
+  }
+
+  private boolean isLetIn(String id, Place place) {
+    return resources
+        .all(DnsZone.class)
+        .anyMatch(zone -> id(zone).equals(id) && placeWas(zone).equals(Optional.of(place)));
   }
 
   private boolean isLeftBehind(String id) {
@@ -362,9 +370,12 @@ final class Clusters {
     }
   }
 
-  /** Whether there is anything that a zone or a key could be taken out of. */
+  /**
+   * Whether there is anything that a zone or a key could be taken out of, or will be: members go by
+   * a list that was deleted, and put it there again.
+   */
   boolean isThere(Place place) {
-    return configMap(place, "-added").isPresent();
+    return configMap(place, "-added").isPresent() || configMap(place, "").isPresent();
   }
 
   /** A zone that is made again is another one, and begins without the data of the first. */
@@ -464,12 +475,12 @@ final class Clusters {
   }
 
   /**
-   * Whether anything may answer there. What looks like a release of the chart in a zone's own
-   * namespace may have been made by who has made the zone.
+   * Whether anything may answer there. What looks like a release of the chart in a resource's own
+   * namespace may have been made by who has made the resource.
    */
-  boolean isOfStranger(DnsZone zone, Place place) {
+  boolean isOfStranger(HasMetadata asker, Place place) {
     return isExternal(place)
-        || (zone.getSpec().clusterProviderRef() == null
+        || (asker.getMetadata().getNamespace().equals(place.namespace)
             && resources.find(Bind9Cluster.class, place.namespace, place.name).isEmpty());
   }
 

@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator;
 
+import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.operator.Clusters.Place;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
 import dev.zonekeeper.operator.resource.ClusterBind9Provider;
@@ -12,16 +13,21 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Says whether a provider's cluster is there, and has its zones and their keys looked at when its
  * tenants change.
  */
 final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
+  private static final Logger LOG = LoggerFactory.getLogger(ProviderReconciler.class);
+
   /** A release of the chart comes and goes without a resource that tells of it. */
   private static final Duration LOOK = Duration.ofMinutes(1);
 
@@ -75,6 +81,9 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
             isThere ? "ClusterFound" : "ClusterNotFound",
             (isThere ? "its zones are on " : "there is no ") + place,
             clock.instant());
+    if (isThere && !clusters.isExternal(place)) {
+      endRightsOfFormerTenants(place);
+    }
     long zones = zones(provider).filter(zone -> clusters.asksFor(zone, place)).count();
     return statuses
         .next(
@@ -82,6 +91,27 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
             new ClusterBind9Provider.Status(
                 List.of(ready), provider.getMetadata().getGeneration(), (int) zones))
         .rescheduleAfter(LOOK);
+  }
+
+  /** A key whose finalizer was taken off has no resource that would see to it. */
+  private void endRightsOfFormerTenants(Place place) {
+    List<ClusterBind9Provider.Spec> providers =
+        resources
+            .all(ClusterBind9Provider.class)
+            .map(ClusterBind9Provider::getSpec)
+            .filter(one -> place.equals(new Place(one.namespace(), one.clusterRef())))
+            .toList();
+    if (providers.isEmpty()) {
+      return; // who makes a provider anew has taken no right from anybody
+    }
+    try {
+      clusters
+          .wishes(place)
+          .onlyRightsThat((namespace, zone) ->
+              providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true)));
+    } catch (NotReady | IOException | ConfigException later) {
+      LOG.info("the keys of {} are looked at later: {}", place, later.getMessage());
+    }
   }
 
   private Stream<DnsZone> zones(ClusterBind9Provider provider) {

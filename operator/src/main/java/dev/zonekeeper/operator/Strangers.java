@@ -24,13 +24,19 @@ final class Strangers {
   private static final Duration AT_THE_LATEST = Duration.ofSeconds(30);
 
   private final Resources resources;
+  private final int places;
   private final SequencedMap<String, HasMetadata> waiting = new LinkedHashMap<>();
 
   /** The namespace of each who has a place. */
   private final List<String> taken = new ArrayList<>();
 
   Strangers(Resources resources) {
+    this(resources, AT_A_TIME);
+  }
+
+  Strangers(Resources resources, int places) {
     this.resources = resources;
+    this.places = places;
   }
 
   /** Something that is done with one of them. */
@@ -65,7 +71,7 @@ final class Strangers {
   }
 
   private boolean hasPlace(HasMetadata resource) {
-    return taken.size() < AT_A_TIME
+    return taken.size() < places
         && Collections.frequency(taken, resource.getMetadata().getNamespace()) < OF_ONE_NAMESPACE;
   }
 

@@ -51,6 +51,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
 
   private final Resources resources;
   private final Clusters clusters;
+  private final Strangers strangers;
   private final KubernetesClient client;
   private final Set<String> watched;
   private final Events events;
@@ -62,6 +63,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   UpdateKeyReconciler(
       Resources resources,
       Clusters clusters,
+      Strangers strangers,
       KubernetesClient client,
       Set<String> watched,
       Events events,
@@ -69,6 +71,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     this.watched = Set.copyOf(watched);
     this.resources = resources;
     this.clusters = clusters;
+    this.strangers = strangers;
     this.client = client;
     this.events = events;
     this.statuses = new Statuses(events);
@@ -90,6 +93,9 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     try {
       return bring(key, context);
     } catch (NotReady no) {
+      if (no.reason().equals(Strangers.WAITING)) {
+        return UpdateControl.<UpdateKey>noUpdate().rescheduleAfter(no.pause());
+      }
       return notReady(key, no.reason(), no.getMessage(), no.pause());
     } catch (ServerFailure notYet) {
       return notReady(key, notYet.reason().word(), notYet.getMessage(), SOON);
@@ -240,7 +246,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     checkOwn(key, secretName);
     NameServer server = new NameServer(clusters.updates(purpose.place), Optional.of(secret));
     // Who finds the Secret can use the key at once.
-    var _ = server.soa(purpose.zones.getFirst());
+    Name first = purpose.zones.getFirst();
+    var _ =
+        clusters.isOfStranger(key, purpose.place)
+            ? strangers.with(key, () -> server.soa(first))
+            : server.soa(first);
     write(
         key,
         new ClientSettings(
@@ -301,15 +311,15 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private TsigKey askNow(UpdateKey key, Purpose purpose, Rotation names, ClusterWishes wishes)
       throws IOException, ConfigException {
     boolean transfers = Rights.transfers(key.getSpec()) && !purpose.grants.isEmpty();
-    TsigKey secret =
-        wishes.clientKey(name(names.now())).orElseGet(() -> TsigKey.generate(names.now(), random));
-    wishes.clientKey(secret, purpose.grants, transfers);
     if (names.before().isPresent()) {
       Optional<TsigKey> before = wishes.clientKey(name(names.before().get()));
       if (before.isPresent()) {
         wishes.clientKey(before.get(), purpose.grants, transfers);
       }
     }
+    TsigKey secret =
+        wishes.clientKey(name(names.now())).orElseGet(() -> TsigKey.generate(names.now(), random));
+    wishes.clientKey(secret, purpose.grants, transfers);
     Set<String> gone = new HashSet<>(new NamespaceKeys(key, wishes.keys()).own());
     names.gone().ifPresent(gone::add);
     gone.remove(names.now());
@@ -439,17 +449,29 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   @Override
   public DeleteControl cleanup(UpdateKey key, Context<UpdateKey> context) throws Exception {
     resources.awaitComplete();
-    Optional<Place> place = placeWas(key);
-    if (place.isPresent()) {
-      try {
-        takeAway(key, place.get());
-      } catch (IOException | ConfigException failed) {
-        events.tell(key, true, "NotRevoked", "the cluster may take it yet: " + failed.getMessage());
-        throw failed;
+    try {
+      for (Place place : placeWas(key).map(Set::of).orElseGet(() -> placesOfZones(key))) {
+        takeAway(key, place);
       }
-      tellRevoked(key, key.getStatus().keyName());
+    } catch (IOException | ConfigException failed) {
+      events.tell(key, true, "NotRevoked", "the cluster may take it yet: " + failed.getMessage());
+      throw failed;
     }
+    placeWas(key).ifPresent(_ -> tellRevoked(key, key.getStatus().keyName()));
     return DeleteControl.defaultDelete();
+  }
+
+  /** One that has come from a backup has no status, and its key is at the cluster all the same. */
+  private Set<Place> placesOfZones(UpdateKey key) {
+    Set<Place> places = new HashSet<>();
+    for (DnsZone zone : resources.in(key.getMetadata().getNamespace(), DnsZone.class).toList()) {
+      try {
+        places.add(clusters.placeOf(zone, ZoneClaims.name(zone)));
+      } catch (NotReady | IllegalArgumentException _) {
+        // it is on none
+      }
+    }
+    return places;
   }
 
   /** From a cluster that is gone, or is going with its namespace, nothing is to be taken. */
@@ -462,9 +484,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       ClusterWishes wishes = clusters.wishes(place);
       NamespaceKeys there = new NamespaceKeys(key, wishes.keys());
       Set<String> names = new HashSet<>(there.own());
-      names.add(status.keyName());
-      names.add(Rotation.after(key, status.keyName())); // half made
-      Optional.ofNullable(status.previousKeyName()).ifPresent(names::add);
+      if (placeWas(key).isPresent()) {
+        names.add(status.keyName());
+        names.add(Rotation.after(key, status.keyName())); // half made
+        Optional.ofNullable(status.previousKeyName()).ifPresent(names::add);
+      }
       names.removeIf(there::isTaken);
       for (String name : names) {
         withoutKey(wishes, name);

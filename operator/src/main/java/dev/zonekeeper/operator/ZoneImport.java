@@ -37,7 +37,9 @@ final class ZoneImport {
       Set.of(
           Type.RRSIG, Type.NSEC, Type.NSEC3, Type.NSEC3PARAM, Type.DNSKEY, Type.CDS, Type.CDNSKEY);
 
-  private static final int MOST_RECORDS = 500_000;
+  /** Half a million small records. */
+  private static final long MOST_OCTETS = 128 << 20;
+
   private static final Duration LATER = Duration.ofSeconds(30);
 
   private final Clusters clusters;
@@ -88,16 +90,12 @@ final class ZoneImport {
     try {
       NameServer from = clusters.outside(namespace, server.address(), server.keySecret());
       var _ = from.soa(name);
-      Room room = new Room();
+      Room room = new Room(MOST_OCTETS);
       from.transfer(
           name,
           record -> {
             room.take(record);
             records.add(record);
-            if (records.size() > MOST_RECORDS) {
-              throw new IllegalArgumentException(
-                  "importFrom: the zone has more than %d records".formatted(MOST_RECORDS));
-            }
           });
     } catch (ServerFailure failure) {
       throw new NotReady("ImportFailed", failure.getMessage(), LATER);

@@ -59,6 +59,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private final SerialWatch serials;
   private final Silence silence;
   private final Strangers strangers;
+
+  /** One zone at a time: all of it is in memory. */
+  private final Strangers importing;
+
   private final ZoneImport imports;
   private final Events events;
   private final Statuses statuses;
@@ -82,6 +86,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     this.serials = serials;
     this.silence = silence;
     this.strangers = strangers;
+    this.importing = new Strangers(resources, 1);
     this.imports = imports;
     this.events = events;
     this.statuses = new Statuses(events);
@@ -284,9 +289,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
           "ImportFailed", "importFrom: the zone was there already, and stays what it is");
     }
     Map<SetKey, Refusal> refused =
-        zone.getSpec().importFrom().server() == null || clusters.isOfStranger(zone, target.place())
+        zone.getSpec().importFrom().server() == null
             ? imports.bring(zone, name, target.server())
-            : strangers.with(zone, () -> imports.bring(zone, name, target.server()));
+            : importing.with(zone, () -> imports.bring(zone, name, target.server()));
     note(zone, context, at(zone, target, true, status(zone).declared()));
     if (refused.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");

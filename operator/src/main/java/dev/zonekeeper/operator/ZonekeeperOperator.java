@@ -87,6 +87,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             settings.watched().isEmpty());
 
     Statuses statuses = new Statuses(events);
+    Strangers strangers = new Strangers(resources);
     this.serials = new SerialWatch(silence);
     register(
         dev.zonekeeper.operator.resource.DnsZone.class,
@@ -96,7 +97,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             verdicts,
             serials,
             silence,
-            new Strangers(resources),
+            strangers,
             new ZoneImport(clusters, client),
             events,
             clock));
@@ -105,7 +106,8 @@ public final class ZonekeeperOperator implements AutoCloseable {
     }
     register(
         dev.zonekeeper.operator.resource.UpdateKey.class,
-        new UpdateKeyReconciler(resources, clusters, client, settings.watched(), events, clock));
+        new UpdateKeyReconciler(
+            resources, clusters, strangers, client, settings.watched(), events, clock));
     register(
         ClusterBind9Provider.class,
         new ProviderReconciler(resources, clusters, settings, statuses, clock));

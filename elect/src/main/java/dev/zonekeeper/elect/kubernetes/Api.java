@@ -35,7 +35,7 @@ public final class Api implements AutoCloseable {
       "application/json;as=PartialObjectMetadata%s;g=meta.k8s.io;v=v1";
 
   private static final int LONGEST_REASON = 300;
-  private static final int PART = 100;
+  private static final int PART = 20;
 
   private final URI server;
   private final Path token;
@@ -191,6 +191,9 @@ public final class Api implements AutoCloseable {
     Json said = parse(answer.body());
     if (answer.statusCode() >= 300) {
       throw new Refused(answer.statusCode(), reason(said));
+    }
+    if (!said.has("metadata")) {
+      throw new IOException(server + " answers with something that is no object of Kubernetes");
     }
     return said;
   }

@@ -223,7 +223,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
       patch(pod, STANDBY, "it is about to lead", Optional.empty());
     }
     api.forEachMetadata(
-        pods + "?labelSelector=" + label + NOT_ENDED,
+        pods + "?labelSelector=" + label + "%20in%20(" + LEADER + "," + STANDBY + ")" + NOT_ENDED,
         other -> {
           failUnless(leader.still());
           if (isOurs(other) && !other.get("name").text().equals(self)) {

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -251,24 +252,45 @@ public final class BindyBridge implements AutoCloseable {
     List<Foreign> providers = byNamespace.getOrDefault("", List.of());
     Set<String> shared = providers.stream().map(Foreign::name).collect(Collectors.toSet());
     Set<String> wanted = new HashSet<>();
-    for (Map.Entry<String, List<Foreign>> one : byNamespace.entrySet()) {
-      Translation anew =
-          one.getKey().isEmpty()
-              ? Translation.ofProviders(providers, home)
-              : Translation.of(one.getKey(), one.getValue(), shared);
-      Translation translation =
-          new Translation(anew.made().stream().map(this::asItIsCalled).toList(), anew.cannot());
-      Map<String, String> cannot = new HashMap<>(translation.cannot());
-      for (Made made : translation.made()) {
-        if (wanted.add(key(made.kind(), made.namespace(), made.name()))) {
-          apply(made, cannot);
-        } else {
-          tell(made, cannot, "another resource asks for a %s of this name".formatted(made.kind()));
-        }
+    Set<String> failed = new TreeSet<>();
+    byNamespace.forEach((namespace, all) -> {
+      try {
+        bring(
+            namespace.isEmpty()
+                ? Translation.ofProviders(providers, home)
+                : Translation.of(namespace, all, shared),
+            all,
+            wanted);
+      } catch (RuntimeException e) {
+        LOG.error("the resources of namespace {} stay as they are", namespace, e);
+        failed.add(namespace);
       }
-      one.getValue().forEach(foreign -> mirror.tell(foreign, translation, cannot, this::find));
+    });
+    if (!failed.contains("")) { // what providers become is in any namespace
+      removeOthers(wanted, failed);
     }
-    removeOthers(wanted);
+    if (!failed.isEmpty()) {
+      throw new IllegalStateException("it has failed for the namespaces " + failed);
+    }
+  }
+
+  /**
+   * Makes what the resources of one namespace ask for.
+   *
+   * @param wanted gets the keys of all that
+   */
+  private void bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
+    Translation translation =
+        new Translation(anew.made().stream().map(this::asItIsCalled).toList(), anew.cannot());
+    Map<String, String> cannot = new HashMap<>(translation.cannot());
+    for (Made made : translation.made()) {
+      if (wanted.add(key(made.kind(), made.namespace(), made.name()))) {
+        apply(made, cannot);
+      } else {
+        tell(made, cannot, "another resource asks for a %s of this name".formatted(made.kind()));
+      }
+    }
+    sources.forEach(foreign -> mirror.tell(foreign, translation, cannot, this::find));
   }
 
   /** A zone that is on a cluster keeps its resource, on however many clusters it is now. */
@@ -363,13 +385,14 @@ public final class BindyBridge implements AutoCloseable {
     made.by().forEach(one -> cannot.put(one.uid(), why));
   }
 
-  /** Deletes what came from here and whose sources are gone. */
-  private void removeOthers(Set<String> wanted) {
+  /** Deletes what came from here and whose sources are gone, but in those namespaces. */
+  private void removeOthers(Set<String> wanted, Set<String> spared) {
     List<GenericKubernetesResource> others =
         ours.values().stream()
             .flatMap(kind -> kind.getStore().list().stream())
             .filter(one -> !one.isMarkedForDeletion())
             .filter(one -> !wanted.contains(key(one)))
+            .filter(one -> !spared.contains(Objects.toString(one.getMetadata().getNamespace(), "")))
             .filter(one -> one.getKind().equals(Translation.INLINE) || !hasSource(one))
             .toList();
     if (others.isEmpty()) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -376,6 +377,9 @@ public final class ClusterWishes {
           grants.stream()
               .filter(grant -> now.zones().stream().anyMatch(named(grant.zone())))
               .toList();
+      if (named(now, secret.name()).filter(other -> !isMadeHere(other)).isPresent()) {
+        return now; // a command has added it just now
+      }
       return withKey(
           now,
           new Additions.Key(secret.name(), Optional.of(file), left, transfer && !left.isEmpty()));
@@ -404,7 +408,31 @@ public final class ClusterWishes {
     if (file.isEmpty()) {
       file = objects.fileOf(name);
     }
-    return file.isPresent() ? objects.key(file.get()) : Optional.empty();
+    return file.filter(ClusterWishes::isMadeHere).isPresent()
+        ? objects.key(file.get())
+        : Optional.empty();
+  }
+
+  /**
+   * Takes rights from the keys of resources, also of those that went without a word.
+   *
+   * @param may whether a namespace may change a zone
+   */
+  public void onlyRightsThat(BiPredicate<String, Name> may) throws IOException, ConfigException {
+    change(now ->
+        new Additions(now.zones(), now.keys().stream().map(key -> within(key, may)).toList()));
+  }
+
+  private static Additions.Key within(Additions.Key key, BiPredicate<String, Name> may) {
+    if (!isMadeHere(key) || key.name().equals(OPERATOR)) {
+      return key;
+    }
+    String namespace = key.name().getLabelString(key.name().labels() - 2);
+    Additions.Key left = key;
+    for (ClusterFile.Grant grant : key.grants()) {
+      left = may.test(namespace, grant.zone()) ? left : without(left, grant.zone());
+    }
+    return left;
   }
 
   /** The keys that are asked for, by anybody. */
@@ -414,7 +442,11 @@ public final class ClusterWishes {
 
   /** Whether it was made here, and not by a command or by the chart. */
   public static boolean isMadeHere(Additions.Key key) {
-    return key.file().filter(file -> KEY_FILE.matcher(file.toString()).matches()).isPresent();
+    return key.file().filter(ClusterWishes::isMadeHere).isPresent();
+  }
+
+  private static boolean isMadeHere(Path file) {
+    return KEY_FILE.matcher(file.toString()).matches();
   }
 
   /** Has a key of clients refused from now on. */

@@ -5,9 +5,16 @@ import org.xbill.DNS.Section;
 
 /** What is held of one zone that a server sends: it may send for ever. */
 public final class Room {
-  private static final int MOST_OCTETS = 32 << 20;
+  /** What a record takes in memory beside its octets, about. */
+  private static final int OF_A_RECORD = 200;
 
+  private final long most;
   private long octets;
+
+  /** With so many octets of memory. */
+  public Room(long most) {
+    this.most = most;
+  }
 
   /**
    * Counts a record.
@@ -15,10 +22,11 @@ public final class Room {
    * @throws IllegalArgumentException there is no room for it
    */
   public void take(Record record) {
-    octets += record.toWire(Section.ANSWER).length;
-    if (octets > MOST_OCTETS) {
+    octets += OF_A_RECORD + record.toWire(Section.ANSWER).length;
+    if (octets > most) {
       throw new IllegalArgumentException(
-          "the server has more than %d MiB of records for the zone".formatted(MOST_OCTETS >> 20));
+          "the records that the server has for the zone take more than %d MiB of memory"
+              .formatted(most >> 20));
     }
   }
 }

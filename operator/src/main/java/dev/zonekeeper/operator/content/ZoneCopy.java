@@ -16,14 +16,18 @@ import org.xbill.DNS.Type;
  * kept.
  */
 public final class ZoneCopy {
+  private static final long OF_A_ZONE = 1 << 20;
+  private static final long OF_A_NAME = 64 << 10;
+
   private final Set<Name> names;
   private final Map<Name, Map<Integer, RecordSet>> sets = new HashMap<>();
-  private final Room room = new Room();
+  private final Room room;
   private SOARecord soa;
 
   /** Of these names; the records are to come. */
   public ZoneCopy(Set<Name> names) {
     this.names = Set.copyOf(names);
+    this.room = new Room(OF_A_ZONE + OF_A_NAME * names.size());
   }
 
   /** Takes a record of the zone. */

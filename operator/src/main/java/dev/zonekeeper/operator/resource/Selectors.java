@@ -24,7 +24,7 @@ public final class Selectors {
   }
 
   private static boolean holds(LabelSelectorRequirement one, Map<String, String> labels) {
-    if (one.getKey() == null) {
+    if (one == null || one.getKey() == null) {
       return false;
     }
     String value = labels.get(one.getKey());

@@ -7,6 +7,7 @@ import dev.zonekeeper.operator.server.ServerFailure.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -168,7 +169,10 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
   private ServerFailure unreachable(IOException silent) {
     return new ServerFailure(
         Reason.UNREACHABLE,
-        "%s does not answer: %s".formatted(Addresses.format(at), silent.getMessage()),
+        "%s does not answer: %s"
+            .formatted(
+                Addresses.format(at),
+                Objects.requireNonNullElse(silent.getMessage(), "it cannot be reached")),
         silent);
   }
 
