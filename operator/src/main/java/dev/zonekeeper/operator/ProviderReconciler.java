@@ -17,9 +17,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 
 /**
  * Says whether a provider's cluster is there, and has its zones and their keys looked at when its
@@ -102,16 +104,28 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
             .filter(one -> place.equals(new Place(one.namespace(), one.clusterRef())))
             .toList();
     if (providers.isEmpty()) {
-      return; // who makes a provider anew has taken no right from anybody
+      return;
     }
     try {
       clusters
           .wishes(place)
           .onlyRightsThat((namespace, zone) ->
-              providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true)));
+              providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true))
+                  || waitsForItsProvider(namespace, zone, place));
     } catch (NotReady | IOException | ConfigException later) {
       LOG.info("the keys of {} are looked at later: {}", place, later.getMessage());
     }
+  }
+
+  /** Who makes a provider anew has taken no right from anybody. */
+  private boolean waitsForItsProvider(String namespace, Name name, Place place) {
+    return resources
+        .in(namespace, DnsZone.class)
+        .filter(zone -> Clusters.placeWas(zone).equals(Optional.of(place)))
+        .filter(zone -> ZoneClaims.name(zone).equals(name))
+        .map(zone -> zone.getSpec().clusterProviderRef())
+        .anyMatch(
+            ref -> ref != null && resources.find(ClusterBind9Provider.class, null, ref).isEmpty());
   }
 
   private Stream<DnsZone> zones(ClusterBind9Provider provider) {
