@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
-import java.net.SocketException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -72,7 +72,10 @@ final class TenantsTest {
     URLConnection probe = URI.create("http://" + address + "/livez").toURL().openConnection();
     probe.setRequestProperty("X", "x".repeat(20_000));
 
-    assertThatThrownBy(probe::getInputStream).isInstanceOf(SocketException.class);
+    // The connection ends while the request is written, or after that.
+    assertThatThrownBy(probe::getInputStream)
+        .isInstanceOf(IOException.class)
+        .isNotInstanceOf(ConnectException.class);
   }
 
   @Test

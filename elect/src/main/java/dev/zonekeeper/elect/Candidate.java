@@ -55,6 +55,9 @@ public final class Candidate {
    */
   private long triedTerm;
 
+  /** The last term that another one was seen to have. */
+  private long othersTerm;
+
   /** The last term that it has had. */
   private long ledTerm;
 
@@ -199,6 +202,9 @@ public final class Candidate {
    * somebody has changed a label of the lease is no sign of its life.
    */
   private void see(Versioned now) {
+    if (now.lease().holder().isPresent() && !now.lease().isHeldBy(around.identity())) {
+      othersTerm = Math.max(othersTerm, now.lease().epoch());
+    }
     if (now.lease().holder().isPresent()
         && !isOwn(now.lease())
         && now.lease().epoch() >= triedTerm) {
@@ -248,7 +254,9 @@ public final class Candidate {
    * By an attempt whose answer may have been lost, and not because somebody wrote its name there.
    */
   private boolean isOwn(Lease lease) {
-    return lease.isHeldBy(around.identity()) && lease.epoch() <= triedTerm;
+    return lease.isHeldBy(around.identity())
+        && lease.epoch() > othersTerm
+        && lease.epoch() <= triedTerm;
   }
 
   /** Who lost the lease goes by what it wrote there, not by what was put in its place. */

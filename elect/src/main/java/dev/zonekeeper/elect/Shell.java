@@ -150,8 +150,11 @@ final class Shell implements Hands {
   private synchronized void giveUp() throws InterruptedException {
     kill = NEVER;
     endAsked = true;
-    while (killProgram()) {
-      wait(POLL);
+    // A daemon that is between two of its lives at one look is there at the next.
+    for (int look = 0; look < 2; look++) {
+      while (killProgram()) {
+        wait(POLL);
+      }
     }
     if (term != 0 && !(state instanceof Ended) && files.isPresent()) {
       sayNothingIn(files.get());

@@ -71,7 +71,7 @@ class ByHandTest {
       return;
     }
     try (exchange) {
-      String list = "{\"items\": [{\"data\": {\"leader\": \"" + chosen + "\"}}]}";
+      String list = "{\"metadata\": {}, \"items\": [{\"data\": {\"leader\": \"" + chosen + "\"}}]}";
       exchange.getResponseBody().write(list.getBytes(StandardCharsets.UTF_8));
     }
   }
