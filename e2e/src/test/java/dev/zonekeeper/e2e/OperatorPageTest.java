@@ -52,6 +52,8 @@ final class OperatorPageTest {
         shell.run(block, own).expect(0);
       }
     }
+    // Not before: a cluster that is left here is in the way of other tests.
+    Path _ = Program.assumeBuilt("external-dns");
   }
 
   /** The examples of docs/operator/keys.md. */
@@ -70,19 +72,9 @@ final class OperatorPageTest {
                 .formatted(keys),
             "")
         .expect(0);
-    shell
-        .run(
-            """
-            eval "$(kubectl -n $NAMESPACE get secret external-dns -o go-template='
-              {{- range $name, $value := .data}}{{$name}}={{$value | base64decode | printf "%%q"}}{{"\\n"}}{{end}}' |
-              sed -n 's/^EXTERNAL_DNS/export &/p')"
-            EXTERNAL_DNS_RFC2136_HOST=$RW '%s' --once --source=service --namespace=$NAMESPACE \
-              --publish-internal-services --policy=sync --txt-owner-id=page
-            dig +short @$RW shop.example.com | grep .
-            """
-                .formatted(Program.assumeBuilt("external-dns")),
-            "")
-        .expect(0);
+    if (Program.canBeBuilt("external-dns")) {
+      externalDnsTakesItsSettings(shell);
+    }
     shell
         .run(
             """
@@ -103,6 +95,22 @@ final class OperatorPageTest {
             timeout 60 '%s' certificate.yaml $RO:53 1
             """
                 .formatted(Program.assumeBuilt("cert-manager-solver")),
+            "")
+        .expect(0);
+  }
+
+  private static void externalDnsTakesItsSettings(PageShell shell) {
+    shell
+        .run(
+            """
+            eval "$(kubectl -n $NAMESPACE get secret external-dns -o go-template='
+              {{- range $name, $value := .data}}{{$name}}={{$value | base64decode | printf "%%q"}}{{"\\n"}}{{end}}' |
+              sed -n 's/^EXTERNAL_DNS/export &/p')"
+            EXTERNAL_DNS_RFC2136_HOST=$RW '%s' --once --source=service --namespace=$NAMESPACE \
+              --publish-internal-services --policy=sync --txt-owner-id=page
+            dig +short @$RW shop.example.com | grep .
+            """
+                .formatted(Program.assumeBuilt("external-dns")),
             "")
         .expect(0);
   }

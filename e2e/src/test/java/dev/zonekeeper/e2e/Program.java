@@ -51,12 +51,22 @@ record Program(
    * the test when it cannot be had.
    */
   static Path assumeBuilt(String program) {
-    Outcome outcome =
-        of(Repository.root().resolve("e2e").resolve("programs").toString(), program)
-            .within(Duration.ofMinutes(20))
-            .run();
+    Outcome outcome = build(program);
     assumeTrue(outcome.exit() == 0, () -> "no " + program + ": " + outcome.err());
     return Path.of(outcome.out().strip());
+  }
+
+  /** Whether {@link #assumeBuilt} would have it. */
+  static boolean canBeBuilt(String program) {
+    return build(program).exit() == 0;
+  }
+
+  private static Outcome build(String program) {
+    String script = Repository.root().resolve("e2e").resolve("programs").toString();
+    boolean wasTried = "tried".equals(System.getenv("ZONEKEEPER_PROGRAMS"));
+    return (wasTried ? of(script, "--found", program) : of(script, program))
+        .within(Duration.ofMinutes(20))
+        .run();
   }
 
   Program in(Path otherFolder) {
