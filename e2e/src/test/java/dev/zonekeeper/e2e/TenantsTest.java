@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -72,8 +73,8 @@ final class TenantsTest {
     URLConnection probe = URI.create("http://" + address + "/livez").toURL().openConnection();
     probe.setRequestProperty("X", "x".repeat(20_000));
 
-    // The connection ends while the request is written, or after that.
-    assertThatThrownBy(probe::getInputStream)
+    // No answer at all: the connection ends while the request is written, or after that.
+    assertThatThrownBy(((HttpURLConnection) probe)::getResponseCode)
         .isInstanceOf(IOException.class)
         .isNotInstanceOf(ConnectException.class);
   }
