@@ -175,11 +175,14 @@ class BindyTest {
 
       await()
           .atMost(OperatorOnApi.SOON)
-          .until(() -> {
-            operator.pass(
-                Duration.ofMinutes(1)); // it waits whether members take the zones away yet
-            return Stream.of("all", "second", "third")
-                .allMatch(zone -> operator.get("DNSZone", zone).at("/status/cluster").isTextual());
+          .untilAsserted(() -> {
+            // It waits whether members take the zones away yet.
+            operator.pass(Duration.ofMinutes(1));
+            assertThat(
+                    Stream.of("all", "second", "third")
+                        .map(zone -> operator.get("DNSZone", zone).path("status")))
+                .as("%s", member)
+                .allMatch(status -> status.path("cluster").isTextual());
           });
       awaitAllKinds(member);
       operator.apply(manifests("all-kinds").replace("name: inline", "name: other"));

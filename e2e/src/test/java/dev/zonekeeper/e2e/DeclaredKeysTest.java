@@ -234,6 +234,7 @@ class DeclaredKeysTest {
   void certbot_gets_a_certificate_with_its_file(@TempDir Path folder) throws IOException {
     CertbotTest.assumeInstalled();
     UpdateKey key = key("certbot", "client: certbot, grants: [{zoneRef: example}]");
+    await().atMost(SOON).until(() -> add(key, ZONE, "_acme-challenge", "TXT").contains(DONE));
     Path file =
         Files.writeString(folder.resolve("certbot.ini"), operator.secret("certbot", "certbot.ini"));
 
@@ -262,7 +263,8 @@ class DeclaredKeysTest {
   @Test
   void kea_gives_a_lease_its_names_with_its_block(@TempDir Path folder) throws IOException {
     Program.assumeInstalled("kea-dhcp-ddns");
-    key("kea", "client: kea, grants: [{zoneRef: example}, {zoneRef: reverse}]");
+    awaitAdding(
+        key("kea", "client: kea, grants: [{zoneRef: example}, {zoneRef: reverse}]"), "kea", DONE);
     int port = FreePorts.block(1);
     ObjectNode block = (ObjectNode) ChartRelease.yaml(operator.secret("kea", "kea-dhcp-ddns.json"));
     Files.writeString(

@@ -67,6 +67,7 @@ final class MemberWithoutNode implements AutoCloseable {
     mount("Secret", "-keys");
     mount("Secret", "-added-keys");
     Path kubeconfig = Files.writeString(root.resolve("kubeconfig"), operator.kubeconfig(cluster));
+    String before = renewal();
     agent =
         Daemon.java(
             root,
@@ -83,13 +84,12 @@ final class MemberWithoutNode implements AutoCloseable {
             Integer.toString(FreePorts.block(5)));
     await()
         .atMost(START)
-        .untilAsserted(() ->
-            assertThat(
-                    object("coordination.k8s.io/v1", "Lease", "")
-                        .at("/spec/holderIdentity")
-                        .asText())
-                .as("%s", agent)
-                .isNotEmpty());
+        .untilAsserted(() -> assertThat(renewal()).as("%s", this).isNotIn("", before));
+  }
+
+  /** One that was killed is still the lease's holder. */
+  private String renewal() {
+    return object("coordination.k8s.io/v1", "Lease", "").at("/spec/renewTime").asText();
   }
 
   private JsonNode object(String group, String kind, String suffix) {
@@ -134,6 +134,12 @@ final class MemberWithoutNode implements AutoCloseable {
 
   void kill() {
     agent.close();
+  }
+
+  /** What it has printed. */
+  @Override
+  public String toString() {
+    return agent.toString();
   }
 
   @Override

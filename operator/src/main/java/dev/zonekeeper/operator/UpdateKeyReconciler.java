@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
 
 /** Makes keys for clients, says at the cluster what they may do, and replaces them in time. */
 final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<UpdateKey> {
@@ -246,11 +247,10 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     checkOwn(key, secretName);
     NameServer server = new NameServer(clusters.updates(purpose.place), Optional.of(secret));
     // Who finds the Secret can use the key at once.
-    Name first = purpose.zones.getFirst();
     var _ =
         clusters.isOfStranger(key, purpose.place)
-            ? strangers.with(key, () -> server.soa(first))
-            : server.soa(first);
+            ? strangers.with(key, () -> tryOut(key, purpose, server))
+            : tryOut(key, purpose, server);
     write(
         key,
         new ClientSettings(
@@ -284,6 +284,19 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         .next(key, ready)
         .rescheduleAfter(
             Duration.ofMillis(Math.clamp(due.toMillis(), SOON.toMillis(), LOOK.toMillis())));
+  }
+
+  /**
+   * Members know a key a moment before its rights are committed, and a secondary that is refused
+   * asks again only after minutes.
+   */
+  private static SOARecord tryOut(UpdateKey key, Purpose purpose, NameServer server)
+      throws ServerFailure {
+    SOARecord soa = server.soa(purpose.zones.getFirst());
+    if (Rights.transfers(key.getSpec())) {
+      server.checkTransfer(soa);
+    }
+    return soa;
   }
 
   /** The keys of a namespace one after the other: each must see what the others have taken. */

@@ -62,6 +62,20 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
     throw notServed(zone, Rcode.string(answer.getRcode()), null);
   }
 
+  /**
+   * Asks for what has changed since now (RFC 1995), which is next to nothing.
+   *
+   * @throws ServerFailure it does not give the zone out
+   */
+  public void checkTransfer(SOARecord now) throws ServerFailure {
+    Message question = Message.newQuery(Record.newRecord(now.getName(), Type.IXFR, DClass.IN));
+    question.addRecord(now, Section.AUTHORITY);
+    int rcode = ask(question, now.getName()).getRcode();
+    if (rcode != Rcode.NOERROR) {
+      throw noTransfer(now.getName(), Rcode.string(rcode), null);
+    }
+  }
+
   /** What the zone has at these names. */
   public ZoneCopy copy(Name zone, Set<Name> names) throws ServerFailure {
     ZoneCopy copy = new ZoneCopy(names);
@@ -95,11 +109,15 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
     if (why.contains("NOTAUTH")) {
       return notServed(zone, why, refused);
     }
+    return noTransfer(zone, why, refused);
+  }
+
+  private ServerFailure noTransfer(Name zone, String why, Throwable cause) {
     return new ServerFailure(
         Reason.REFUSED,
         "%s does not let %s transfer zone %s: %s"
             .formatted(Addresses.format(at), keyInWords(), zone.toString(true), why),
-        refused);
+        cause);
   }
 
   /**
@@ -126,7 +144,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
     SimpleResolver resolver = new SimpleResolver(at);
     boolean isUpdate = question.getHeader().getOpcode() == Opcode.UPDATE;
     resolver.setTimeout(isUpdate ? ANSWER : QUICK_ANSWER);
-    resolver.setTCP(isUpdate);
+    resolver.setTCP(isUpdate || question.getQuestion().getType() == Type.IXFR);
     TSIG signer = key.map(TsigKey::tsig).orElse(null);
     resolver.setTSIGKey(signer);
     Message answer;
