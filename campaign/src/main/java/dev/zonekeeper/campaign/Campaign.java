@@ -3,6 +3,7 @@ package dev.zonekeeper.campaign;
 import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.check.HistoryCheck;
 import dev.zonekeeper.campaign.check.SerialWatch;
+import dev.zonekeeper.campaign.check.Stalls;
 import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.fault.Scheduler;
 import dev.zonekeeper.campaign.fault.Subject;
@@ -73,6 +74,7 @@ public final class Campaign {
     anomalies.addAll(check.anomalies());
     anomalies.addAll(serials.anomalies());
     anomalies.addAll(scheduler.anomalies());
+    anomalies.addAll(Stalls.of(history.acknowledgedAt(), originNanos, endNanos));
     return new Report(
         subject.inWords(),
         settings.duration(),
@@ -95,6 +97,7 @@ public final class Campaign {
     try {
       repair();
       subject.show(look);
+      anomalies.addAll(subject.judge());
     } catch (IOException failed) {
       anomalies.add(new Anomaly("the end", failed.getMessage(), List.of()));
     }

@@ -72,6 +72,13 @@ final class OnKubernetes {
   private String chart;
 
   @Option(
+      names = "--operator",
+      paramLabel = "NAMESPACE",
+      description =
+          "Where an operator runs that looks after the cluster's namespace: for resources, by kubectl.")
+  private String operator;
+
+  @Option(
       names = "--machines",
       paramLabel = "PROGRAM",
       description = "Yours, which stops and starts nodes and the API server: docs/campaign.md.")
@@ -112,6 +119,7 @@ final class OnKubernetes {
               Optional.ofNullable(context),
               cluster.namespace(),
               Optional.ofNullable(chart),
+              Optional.ofNullable(operator),
               Optional.ofNullable(machines).map(Path::toAbsolutePath));
       checkMeant(cluster, platform, settings, branches);
       return KubernetesSubject.of(cluster, platform, branches, keys, logs);

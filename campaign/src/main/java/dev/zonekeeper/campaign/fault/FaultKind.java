@@ -61,6 +61,12 @@ public enum FaultKind {
   DAMAGE_SEEDS("damage-seeds", Needs.PROCESSES, 500, 4000),
   /** A client asks for more transfers than it may have, and reads none. */
   UNREAD_TRANSFERS("unread-transfers", Needs.AGENTS, 1000, 5000),
+  /** KILL to the shell or to Java of a replica of {@code elect}; it is started a while later. */
+  ELECT_KILL("elect-kill", Needs.PROCESSES, 0, 9000),
+  /** STOP to one of the two, and CONT a while later. */
+  ELECT_STOP("elect-stop", Needs.PROCESSES, 1000, 12_000),
+  /** TERM to a replica of {@code elect}; it is started again when it has ended. */
+  ELECT_TERMINATE("elect-terminate", Needs.PROCESSES, 0, 1500),
   /** A member's time of day jumps forward or back, and is right again a while later. */
   CLOCK_JUMP("clock-jump", Needs.NETWORK, 2000, 8000),
   /** Not one more byte can be written to a member's disk, for a while. */
@@ -120,6 +126,12 @@ public enum FaultKind {
   LIMITS("limits", Needs.CHART, 5000, 15_000),
   /** A policy lets a pod reach nobody. */
   NETWORK_POLICY("network-policy", Needs.CHART, 2000, 10_000),
+  /** No fault: records are declared as resources, changed and deleted. */
+  DECLARE("declare", Needs.OPERATOR, 0, 2000),
+  /** The same, and then at once the operator's pods are deleted without a grace period. */
+  KILL_OPERATOR("kill-operator", Needs.OPERATOR, 0, 5000),
+  /** The same, and the resource of a zone is deleted; it is applied again a while later. */
+  REMAKE_ZONE("remake-zone", Needs.OPERATOR, 0, 8000),
   /** A node takes no pods, and those of the cluster are evicted from it. */
   DRAIN_NODE("drain-node", Needs.MACHINES, 5000, 15_000),
   /** All on a node stands still. */
@@ -152,6 +164,8 @@ public enum FaultKind {
     PODS,
     /** Pods of a release of Helm, and its chart. */
     CHART,
+    /** Pods, and an operator that looks after their namespace. */
+    OPERATOR,
     /** Pods, and a way to the machines that Kubernetes runs on. */
     MACHINES
   }
@@ -198,6 +212,11 @@ public enum FaultKind {
     return needs == Needs.CHART || this == CLUSTER_KEY;
   }
 
+  /** Whether it is about the operator and its resources. */
+  public boolean needsOperator() {
+    return needs == Needs.OPERATOR;
+  }
+
   /** Whether it takes a way to the machines that Kubernetes runs on. */
   public boolean needsMachines() {
     return needs == Needs.MACHINES;
@@ -209,7 +228,7 @@ public enum FaultKind {
       case NOTHING -> true;
       case AGENTS -> place != Place.PLAIN_BIND;
       case PROCESSES, NETWORK -> place == Place.LOCAL;
-      case PODS, CHART, MACHINES -> place == Place.KUBERNETES;
+      case PODS, CHART, OPERATOR, MACHINES -> place == Place.KUBERNETES;
     };
   }
 

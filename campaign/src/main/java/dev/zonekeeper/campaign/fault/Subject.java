@@ -1,5 +1,6 @@
 package dev.zonekeeper.campaign.fault;
 
+import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.load.Clients;
 import dev.zonekeeper.campaign.load.Server;
 import dev.zonekeeper.campaign.load.UnreadTransfers;
@@ -53,6 +54,11 @@ public interface Subject extends Clients.Doors, AutoCloseable {
 
   /** Shows each server, one after the other, at a time when it holds all it should. */
   void show(Look look) throws IOException, InterruptedException;
+
+  /** When all faults are undone: what is wrong with what only those have worked on. */
+  default List<Anomaly> judge() throws IOException, InterruptedException {
+    return List.of();
+  }
 
   @Override
   void close() throws IOException;

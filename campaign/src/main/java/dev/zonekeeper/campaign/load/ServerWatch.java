@@ -1,10 +1,12 @@
 package dev.zonekeeper.campaign.load;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.xbill.DNS.Name;
 
-/** Asks a server whether it is there. */
+/** Asks a server whether it is there, and what it has. */
 public final class ServerWatch {
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
@@ -13,5 +15,10 @@ public final class ServerWatch {
   /** The serial that it serves; empty when it does not say so within half a second. */
   public static OptionalLong serial(Server server, Name zone) {
     return new QueryClient(server, PATIENCE).serial(zone);
+  }
+
+  /** The TXT records of a name; empty when it does not say so within half a second. */
+  public static Optional<Set<String>> text(Server server, Name name) {
+    return new QueryClient(server, PATIENCE).text(name);
   }
 }

@@ -1,5 +1,6 @@
 package dev.zonekeeper.campaign.pods;
 
+import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.fault.Injection;
 import dev.zonekeeper.campaign.fault.Subject;
@@ -35,6 +36,8 @@ public final class KubernetesSubject implements Subject {
   private final PodWatch watch;
   private final PodLogs logs;
   private final PodFaults faults;
+  private final Platform platform;
+  private final Declarations declarations;
   private final List<Branch> branches;
   private final List<TsigKey> keys;
   private final List<Server> primaries;
@@ -59,6 +62,8 @@ public final class KubernetesSubject implements Subject {
     this.watch = new PodWatch(cluster);
     this.logs = new PodLogs(cluster.handling(), folder);
     this.faults = new PodFaults(cluster, shape, watch, logs, platform);
+    this.platform = platform;
+    this.declarations = new Declarations(platform, cluster.name(), branches.getFirst());
     this.primaries =
         wholeness.primaries().stream().map(name -> watch.server(name, _ -> true)).toList();
     this.secondaries =
@@ -172,7 +177,7 @@ public final class KubernetesSubject implements Subject {
 
   @Override
   public boolean knows(FaultKind kind) {
-    return faults.knows(kind);
+    return kind.needsOperator() ? platform.isFor(kind) : faults.knows(kind);
   }
 
   @Override
@@ -181,9 +186,16 @@ public final class KubernetesSubject implements Subject {
     if (closing.get()) {
       return Optional.empty();
     }
-    return kind == FaultKind.UNREAD_TRANSFERS
-        ? leaveTransfersUnread(random)
-        : faults.inject(kind, random);
+    return switch (kind) {
+      case UNREAD_TRANSFERS -> leaveTransfersUnread(random);
+      case DECLARE, KILL_OPERATOR, REMAKE_ZONE -> declarations.inject(kind, random);
+      default -> faults.inject(kind, random);
+    };
+  }
+
+  @Override
+  public List<Anomaly> judge() throws IOException, InterruptedException {
+    return declarations.judge(Stream.concat(primaries.stream(), secondaries.stream()).toList());
   }
 
   @Override
@@ -269,6 +281,7 @@ public final class KubernetesSubject implements Subject {
       faults.undoAll();
       if (!namesStay) {
         ownNames().delete();
+        declarations.delete();
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -15,14 +15,20 @@ import java.util.stream.Stream;
  *
  * @param context of the kubeconfig; empty: the current one
  * @param chart that the cluster was installed from
+ * @param operator the namespace of the operator that looks after this one
  * @param machines a program that stops and starts nodes and the API server: docs/campaign.md
  */
 public record Platform(
-    Optional<String> context, String namespace, Optional<String> chart, Optional<Path> machines) {
+    Optional<String> context,
+    String namespace,
+    Optional<String> chart,
+    Optional<String> operator,
+    Optional<Path> machines) {
 
   /** Whether it has what that fault takes. */
   public boolean isFor(FaultKind kind) {
     return (chart.isPresent() || !kind.needsChart())
+        && (operator.isPresent() || !kind.needsOperator())
         && (machines.isPresent() || !kind.needsMachines());
   }
 
@@ -39,6 +45,17 @@ public record Platform(
   /** Runs it in the namespace, reading this; what it prints. */
   String helm(String input, List<String> arguments) throws IOException, InterruptedException {
     return run("helm", "--kube-context", input, arguments);
+  }
+
+  /** Deletes the operator's pods without a grace period. */
+  void killOperator() throws IOException, InterruptedException {
+    kubectl(
+        "delete",
+        "pods",
+        "--namespace=" + operator.orElseThrow(),
+        "--selector=app.kubernetes.io/name=zonekeeper-operator",
+        "--grace-period=0",
+        "--force");
   }
 
   /** Has the user's program do that. */

@@ -223,6 +223,11 @@ final class ReleaseFaults {
           before.restore();
           cluster.handling().restart(true);
           cluster.handling().restart(false);
+          if (cluster.lease().isEmpty()) { // a leader without rights cannot make it anew
+            for (RemotePod old : cluster.pods()) {
+              cluster.handling().delete(old.name(), Optional.empty());
+            }
+          }
           rollouts.await();
         });
   }

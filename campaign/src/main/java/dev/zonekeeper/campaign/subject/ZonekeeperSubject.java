@@ -1,5 +1,6 @@
 package dev.zonekeeper.campaign.subject;
 
+import dev.zonekeeper.campaign.check.Anomaly;
 import dev.zonekeeper.campaign.fault.FaultKind;
 import dev.zonekeeper.campaign.fault.Injection;
 import dev.zonekeeper.campaign.fault.Subject;
@@ -25,16 +26,18 @@ public final class ZonekeeperSubject implements Subject {
   private final Cluster cluster;
   private final CommandDesk desk;
   private final MemberFaults faults;
+  private final ElectedProgram elected;
   private final List<Name> zones;
   private final List<Server> primaries;
   private final List<Server> secondaries;
 
-  private ZonekeeperSubject(Cluster cluster, List<Name> zones)
+  private ZonekeeperSubject(Cluster cluster, List<Name> zones, ElectedProgram elected)
       throws IOException, InterruptedException {
     this.cluster = cluster;
     this.desk = new CommandDesk(cluster);
     Membership membership = new Membership(cluster);
     this.faults = new MemberFaults(cluster, membership);
+    this.elected = elected;
     this.zones = zones;
     this.primaries = membership.servers(true);
     this.secondaries = membership.servers(false);
@@ -60,7 +63,9 @@ public final class ZonekeeperSubject implements Subject {
     Optional<Network> network = namespaces ? Optional.of(Network.make()) : Optional.empty();
     ZonekeeperSubject subject =
         new ZonekeeperSubject(
-            Cluster.up(launcher, beside, folder, basePort, zones, network), List.copyOf(zones));
+            Cluster.up(launcher, beside, folder, basePort, zones, network),
+            List.copyOf(zones),
+            new ElectedProgram(launcher, folder.resolve("elect")));
     subject.awaitWhole();
     return subject;
   }
@@ -130,9 +135,16 @@ public final class ZonekeeperSubject implements Subject {
   @Override
   public Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException {
-    return kind == FaultKind.UNREAD_TRANSFERS
-        ? leaveTransfersUnread(random)
-        : faults.inject(kind, random);
+    return switch (kind) {
+      case UNREAD_TRANSFERS -> leaveTransfersUnread(random);
+      case ELECT_KILL, ELECT_STOP, ELECT_TERMINATE -> elected.inject(kind, random);
+      default -> faults.inject(kind, random);
+    };
+  }
+
+  @Override
+  public List<Anomaly> judge() throws IOException, InterruptedException {
+    return elected.judge();
   }
 
   @Override
@@ -178,6 +190,7 @@ public final class ZonekeeperSubject implements Subject {
 
   @Override
   public void close() throws IOException {
+    elected.down();
     cluster.down();
   }
 }
