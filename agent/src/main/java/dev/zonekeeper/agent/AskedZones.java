@@ -80,9 +80,7 @@ final class AskedZones {
     Set<Name> named = new HashSet<>(wish.zones().keySet());
     named.removeAll(stay);
     // One that would be replaced loses its records as one that is removed does.
-    named.removeAll(
-        names(
-            now, zone -> !wish.isFor(zone) && !zone.isStatic() && !wish.lacksSeedOf(zone.zone())));
+    named.removeAll(names(now, zone -> !wish.isFor(zone) && !zone.isStatic()));
     stay.addAll(kept.after(now.names(), named, mine));
     // None is given up for another of its name that could not begin: its seed may be long gone.
     Set<Name> gone =

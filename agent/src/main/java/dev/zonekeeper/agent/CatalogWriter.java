@@ -5,6 +5,7 @@ import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.cluster.catalog.Catalog;
+import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
@@ -21,6 +22,9 @@ import org.xbill.DNS.SOARecord;
 final class CatalogWriter {
   /** How long members may take to get a change, or new zones. */
   static final Duration HELD = Duration.ofSeconds(20);
+
+  /** How long they take when none is missing. */
+  private static final Duration AS_A_RULE = Duration.ofSeconds(1);
 
   private final MemberParts parts;
   private final MemberZones zones;
@@ -50,7 +54,10 @@ final class CatalogWriter {
       throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
     zones.doWithoutRefused(leader::inSync);
     sayWhoHolds();
-    desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+    if (!isHeld(ZoneSpec.CATALOG, System.nanoTime() + AS_A_RULE.toNanos())) {
+      sayWhatGoes();
+      desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+    }
     Catalog now = zones.read();
     head = zones.readAt();
     desk.awaitCommitted(ZoneSpec.CATALOG, head.getSerial()); // named may have done one more, late
@@ -123,6 +130,16 @@ final class CatalogWriter {
       desk.awaitCatalogHeld(new ZoneSerial(soa.getSerial()), HELD);
     }
     desk.admitIn(term);
+  }
+
+  /**
+   * A member drops a zone as soon as its catalog says so, and this leader only when that is
+   * committed, for which it may need that very member to come into the in-sync set.
+   */
+  private void sayWhatGoes() throws IOException {
+    Catalog now = zones.read();
+    Set<Name> staying = now.without(now.in(Stage.GONE).names()).names();
+    desk.allGoBut(staying, new ZoneSerial(zones.readAt().getSerial()), term);
   }
 
   /** What was read in an earlier term may lack what another leader has added since. */

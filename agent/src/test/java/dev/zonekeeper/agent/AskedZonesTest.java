@@ -99,6 +99,14 @@ final class AskedZonesTest {
     assertThat(after("abC", 2, FIVE).kept()).isEqualTo(zones("cde"));
   }
 
+  /** As in an old copy of the file: {@code zone remove} has deleted the seed since. */
+  @Test
+  void also_if_the_seed_of_the_other_one_is_gone() throws IOException {
+    Files.delete(seed);
+
+    assertThat(after("abC", 2, FIVE).gone()).isEmpty();
+  }
+
   @Test
   void those_stay_that_the_catalog_keeps_though_this_member_has_missed_why() {
     assertThat(after("abc", 2, keeping("ce", 2)).kept()).isEqualTo(zones("e"));

@@ -476,6 +476,28 @@ final class ChangingZonesTest {
     assertThat(atTheLeader("new")).containsExactly(ADDRESS);
   }
 
+  /** The one that comes drops the zone at once, and the leader cannot commit that without it. */
+  @Test
+  void a_member_comes_in_while_the_removal_of_a_zone_waits_for_it() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    cluster.zonekeeper("zone add", zone).expect(0);
+    List<String> standbys = cluster.awaitWhole().standbys();
+    String leader = cluster.leader();
+    cluster.kill(standbys.getFirst(), What.BOTH, Signal.KILL);
+    await().atMost(LocalCluster.HEALING).until(() -> write(leaderAddress(), "a").equals("NOERROR"));
+    cluster.kill(standbys.getLast(), What.BOTH, Signal.KILL);
+    Files.writeString(file, before);
+    await()
+        .atMost(LocalCluster.HEALING)
+        .until(() -> !cluster.logs().mentions(leader, "removing [" + zone).isEmpty());
+
+    cluster.start(standbys.getFirst());
+
+    await().atMost(LocalCluster.START).until(() -> write(leaderAddress(), "b").equals("NOTAUTH"));
+    cluster.start(standbys.getLast());
+  }
+
   /** One zone must not stop the others, and people must learn of it. */
   @Test
   void a_zone_that_no_member_can_load_is_named_by_the_status_and_can_be_made_again()

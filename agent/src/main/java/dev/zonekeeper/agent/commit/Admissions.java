@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.commit;
 
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import java.util.HashMap;
@@ -116,7 +117,7 @@ final class Admissions {
    * nothing of it then.
    */
   private boolean has(ZoneCommitter zone, MemberId member) {
-    if (zone.isNothingYet()) {
+    if (canDoWithout(zone, member)) {
       return true;
     }
     Optional<ZoneSerial> head = zone.head();
@@ -124,10 +125,18 @@ final class Admissions {
     return head.isPresent() && zone.hasConfirmed(member, line.orElse(head.get()));
   }
 
+  /** If it led, it would not serve the zone. */
+  private boolean canDoWithout(ZoneCommitter zone, MemberId member) {
+    return zone.isNothingYet()
+        || zone.goesBy()
+            .filter(serial -> zones.get(ZoneSpec.CATALOG).hasConfirmed(member, serial))
+            .isPresent();
+  }
+
   /** A zone that had not been raised when waiting began is covered by any serial of this epoch. */
   private boolean isCovered(Map.Entry<Name, ZoneSerial> needed, MemberId member) {
     ZoneCommitter zone = zones.get(needed.getKey());
-    if (zone == null || zone.isNothingYet()) {
+    if (zone == null || canDoWithout(zone, member)) {
       return true;
     }
     if (needed.getValue() == null) {

@@ -235,6 +235,7 @@ public final class CommitDesk implements Commits {
         begin(zone, making.contains(zone.zone()));
       } else {
         committer.making(making.contains(zone.zone()));
+        committer.goesBy(Optional.empty());
       }
     }
     gone.forEach(zone -> zones.remove(zone).close("zone " + zone + " was removed"));
@@ -280,6 +281,20 @@ public final class CommitDesk implements Commits {
       }
     }
     return given;
+  }
+
+  /**
+   * The catalog with that serial, committed or not, has only these zones. Clients see no other any
+   * more, and who has confirmed it need not hold one; until {@link #zones}, or the term's end.
+   */
+  public synchronized void allGoBut(Set<Name> staying, ZoneSerial catalog, long thatEpoch) {
+    if (isOpen(thatEpoch)) {
+      Set<Name> going = new HashSet<>(zones.keySet());
+      going.removeAll(staying);
+      going.remove(ZoneSpec.CATALOG);
+      hidden = union(hidden, going);
+      going.forEach(zone -> zones.get(zone).goesBy(Optional.of(catalog)));
+    }
   }
 
   /** What named has refused until now says nothing of the zones: the disk is full. */

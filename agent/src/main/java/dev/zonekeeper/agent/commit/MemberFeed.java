@@ -310,7 +310,10 @@ final class MemberFeed {
             unconfirmedSince.isPresent()
                 && System.nanoTime() - unconfirmedSince.get()
                     >= desk.settings().syncTimeout().toNanos();
-        if ((late || refusals >= REFUSALS) && zone.isNeeded(target.id()) && !zone.isBeingMade()) {
+        if ((late || refusals >= REFUSALS)
+            && zone.isNeeded(target.id())
+            && !zone.isBeingMade()
+            && zone.goesBy().isEmpty()) {
           lagging = true;
           isSaidToLag = true;
           nowLagging = Optional.of(target.id());

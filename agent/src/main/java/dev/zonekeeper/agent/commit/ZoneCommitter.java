@@ -40,6 +40,7 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
 
   private Optional<ZoneSerial> announced = Optional.empty();
   private volatile boolean isBeingMade;
+  private volatile Optional<ZoneSerial> goesBy = Optional.empty();
   private boolean hadHead;
 
   /** Makes the committer of a zone; it does nothing before {@link #open}. */
@@ -91,6 +92,15 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return term.read(() -> isBeingMade && !hadHead && line.head().isEmpty());
   }
 
+  /** The serial of a catalog that does not have the zone any more; empty while it stays. */
+  Optional<ZoneSerial> goesBy() {
+    return goesBy;
+  }
+
+  void goesBy(Optional<ZoneSerial> catalog) {
+    goesBy = catalog;
+  }
+
   /** A term begins, or goes on in a higher epoch. */
   void open(long newEpoch, Set<MemberId> waitsFor, int required) {
     term.locked(() -> {
@@ -109,6 +119,7 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
   void close(String why) {
     term.locked(() -> {
       term.end(why);
+      goesBy = Optional.empty();
       waiters.failAll(why);
       line.forgetChanges();
       feeds.forgetAll();
