@@ -150,6 +150,48 @@ class PodRolesTest {
     assertThat(pods.role("a")).isEqualTo("standby");
   }
 
+  /** The next leader looks for pods that are called leader or standby. */
+  @Test
+  void it_is_refused_too_when_somebody_had_given_the_label_a_third_value() throws IOException {
+    PodRoles a = roles("a");
+    PodRoles b = roles("b");
+    a.follows("it is the only one so far");
+    await().until(() -> pods.role("a").equals("standby"));
+    pods.label("a", "role", "debug");
+    AtomicInteger looks = new AtomicInteger();
+
+    a.leads(
+        2,
+        () -> {
+          if (looks.incrementAndGet() > 1) {
+            return false;
+          }
+          b.leads(3, () -> true);
+          await().until(() -> pods.role("b").equals("leader"));
+          return true;
+        });
+
+    await().until(() -> looks.get() > 1 || pods.leaders() > 1);
+    assertThat(pods.leaders()).isOne();
+  }
+
+  @Test
+  void a_standby_that_changes_all_the_time_keeps_no_leader_from_its_label() throws IOException {
+    roles("b").follows("a leads");
+    await().until(() -> pods.role("b").equals("standby"));
+    AtomicInteger looks = new AtomicInteger();
+
+    roles("a")
+        .leads(
+            2,
+            () -> {
+              pods.label("b", "changed", "n" + looks.incrementAndGet());
+              return true;
+            });
+
+    await().until(() -> pods.role("a").equals("leader"));
+  }
+
   @Test
   void a_label_that_somebody_has_changed_is_put_right() throws IOException {
     PodRoles a = roles("a");

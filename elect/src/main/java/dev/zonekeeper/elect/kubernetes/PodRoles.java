@@ -6,6 +6,7 @@ import dev.zonekeeper.elect.Log;
 import dev.zonekeeper.elect.Timing;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -19,8 +20,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A process may stand still between its last look at the clock and its next word to the API
  * server, and be overtaken. So each change is bound to the version of the pod that was read before
- * that look, and a new leader writes its term to every pod of the election: what the old one was
- * about to say is refused then.
+ * that look, and a new leader sees to it that every pod of the election changes: what the old one
+ * was about to say is refused then.
  */
 public final class PodRoles implements Announcer, AutoCloseable {
   private static final String LEASE = "zonekeeper.dev/lease";
@@ -36,6 +37,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private static final String NOT_ENDED =
       "&fieldSelector=status.phase%21%3DFailed,status.phase%21%3DSucceeded";
 
+  private static final int TRIES = 5;
   private static final Duration AT_ONCE = Duration.ofMillis(20);
   private static final Duration LAST_WORD = Duration.ofSeconds(1);
 
@@ -59,6 +61,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
   private final Thread thread;
   private Optional<String> uid = Optional.empty();
+  private int conflicts;
   private boolean wasAway;
   private boolean warnedOfStranger;
 
@@ -152,9 +155,14 @@ public final class PodRoles implements Announcer, AutoCloseable {
         }
       }
       log.works();
+      conflicts = 0;
       return LOOK_AGAIN;
     } catch (Refused refused) {
       if (refused.isConflict()) {
+        if (++conflicts >= TRIES) {
+          log.fails(
+              "pods cannot be labelled: something changes them faster than the API server answers");
+        }
         return AT_ONCE; // somebody else has changed the pod meanwhile
       }
       log.fails("pods cannot be labelled: " + refused.getMessage());
@@ -218,8 +226,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
       takeFromOtherLeaders(leader);
       return;
     }
-    if (!isOurs(pod) || !pod.get("labels").has(label)) {
-      // Whoever leads after this one finds it by these.
+    if (!isFound(pod)) {
       patch(pod, STANDBY, "it is about to lead", Optional.empty());
     }
     api.forEachMetadata(
@@ -227,12 +234,51 @@ public final class PodRoles implements Announcer, AutoCloseable {
         other -> {
           failUnless(leader.still());
           if (isOurs(other) && !other.get("name").text().equals(self)) {
-            takeFrom(other, term);
+            fence(other, leader);
           }
         });
-    Json now = api.metadata(pods + "/" + self);
-    if (leader.still().getAsBoolean()) {
-      patch(now, LEADER, "it leads, term " + term, Optional.of(term));
+    claim(leader);
+  }
+
+  /** Whether whoever leads after this one finds the pod. */
+  private boolean isFound(Json pod) {
+    return isOurs(pod) && List.of(LEADER, STANDBY).contains(pod.get("labels").get(label).text());
+  }
+
+  /** A change by somebody else does as well, if the pod has not the label after it. */
+  private void fence(Json other, Leader leader) throws IOException {
+    try {
+      takeFrom(other, Long.toString(leader.term()));
+    } catch (Refused refused) {
+      if (!refused.isConflict() || hasTheLabel(other.get("name").text())) {
+        throw refused;
+      }
+    }
+  }
+
+  private boolean hasTheLabel(String name) throws IOException {
+    return LEADER.equals(api.metadata(pods + "/" + name).get("labels").get(label).text());
+  }
+
+  /** All others are done: a change of its own pod is no reason to begin with them again. */
+  private void claim(Leader leader) throws IOException {
+    String term = Long.toString(leader.term());
+    for (int tries = 1; ; tries++) {
+      Json now = api.metadata(pods + "/" + self);
+      if (!leader.still().getAsBoolean()) {
+        return;
+      }
+      if (!isFound(now) || !uid.equals(Optional.of(now.get("uid").text()))) {
+        throw new IOException("somebody has changed the label of this pod just now");
+      }
+      try {
+        patch(now, LEADER, "it leads, term " + term, Optional.of(term));
+        return;
+      } catch (Refused refused) {
+        if (!refused.isConflict() || tries == TRIES) {
+          throw refused;
+        }
+      }
     }
   }
 
