@@ -197,6 +197,37 @@ class DeclaredKeysTest {
   }
 
   @Test
+  void also_if_no_member_ran_then() throws IOException {
+    awaitAdding(key("sleeping", "grants: [{zoneRef: example}]"), "sleeping", DONE);
+    JsonNode before = operator.getIn("keys", "v1", "ConfigMap", "demo-added").path("data");
+    member.kill();
+    operator.stop();
+    operator.deleteIn("keys", "v1", "ConfigMap", "demo-added");
+    operator.apply(
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: demo-added, labels: {zonekeeper.dev/cluster: demo}}
+        """);
+
+    try {
+      member.start();
+
+      await()
+          .atMost(SOON)
+          .untilAsserted(() ->
+              assertThat(
+                      operator
+                          .getIn("keys", "v1", "ConfigMap", "demo-added")
+                          .path("data")
+                          .toString())
+                  .isEqualTo(before.toString()));
+    } finally {
+      operator.start();
+    }
+  }
+
+  @Test
   void a_secret_of_somebody_else_stays_as_it_is() {
     operator.apply(
         manifest(

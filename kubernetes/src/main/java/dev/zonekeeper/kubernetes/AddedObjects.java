@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.lease.LeaseStore;
 import dev.zonekeeper.dns.TsigKey;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -51,7 +52,10 @@ public final class AddedObjects {
   private final SharedObject<ConfigMap> zones;
   private final SharedObject<Secret> keys;
   private final Map<String, String> newSeeds = new HashMap<>();
-  private volatile Optional<Long> emptySince = Optional.empty();
+  private final KubernetesLeaseStore lease;
+
+  /** Since the ConfigMap was found empty. */
+  private volatile Renewals renewals = new Renewals();
 
   /**
    * Asks nothing yet.
@@ -86,6 +90,7 @@ public final class AddedObjects {
     this.remembered = remembered;
     this.name = configMap(cluster);
     this.folder = folder;
+    this.lease = KubernetesLeaseStore.unwatched(api, namespace, cluster, cluster);
     this.zones = SharedObject.configMap(api, namespace, name);
     this.keysName = secret(cluster);
     this.keys = SharedObject.secret(api, namespace, keysName);
@@ -176,7 +181,7 @@ public final class AddedObjects {
     Path file = ClusterVolumes.additions(folder);
     String text = data.get(ClusterVolumes.ADDITIONS);
     if (text != null) {
-      emptySince = Optional.empty();
+      renewals = new Renewals();
       return Additions.of(file, text.getBytes(UTF_8));
     }
     return remembered.isPresent()
@@ -184,14 +189,13 @@ public final class AddedObjects {
         : Additions.load(file);
   }
 
-  /** See {@link GivingBack}. */
+  /** See {@link GivingBack}: only members that run can. */
   private Additions ifMembersDoNotFillIt(Additions guess) throws IOException {
     if (!guess.equals(Additions.NONE)) {
-      long since = emptySince.orElseGet(System::nanoTime);
-      emptySince = Optional.of(since);
-      if (System.nanoTime() - since < FILLED_WITHIN.toNanos()) {
+      String version = lease.read().map(LeaseStore.Versioned::version).orElse("none");
+      if (renewals.after(version, System.nanoTime()).compareTo(FILLED_WITHIN) < 0) {
         throw new IOException(
-            "ConfigMap %s was made anew; its members are about to fill it".formatted(name));
+            "ConfigMap %s was made anew; its members fill it as soon as one leads".formatted(name));
       }
     }
     return guess;

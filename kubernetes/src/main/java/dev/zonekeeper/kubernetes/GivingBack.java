@@ -4,7 +4,10 @@ import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.kubernetes.ClusterObjects.Held;
 import dev.zonekeeper.kubernetes.ClusterObjects.Told;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,25 +19,46 @@ import org.slf4j.LoggerFactory;
 final class GivingBack {
   private static final Logger LOG = LoggerFactory.getLogger(GivingBack.class);
 
-  private final Supplier<AddedObjects> objects;
+  private final Function<Path, AddedObjects> objects;
+  private final Supplier<Path> inForce;
+  private boolean leads;
   private Optional<Told> before = Optional.empty();
 
   /**
-   * @param objects as this pod's files have them
+   * @param inForce the folder with this pod's files
+   * @param objects as those of a folder have them
    */
-  GivingBack(Supplier<AddedObjects> objects) {
+  GivingBack(Supplier<Path> inForce, Function<Path, AddedObjects> objects) {
+    this.inForce = inForce;
     this.objects = objects;
   }
 
   /** The API server says this of them now. Does not block. */
   synchronized void told(Told now) {
     if (before
-        .filter(
-            was -> isEmptied(was.configMap(), now.configMap()) || isEmptied(was.keys(), now.keys()))
-        .isPresent()) {
+            .filter(was ->
+                isEmptied(was.configMap(), now.configMap()) || isEmptied(was.keys(), now.keys()))
+            .isPresent()
+        || (before.isEmpty() && isLeftToTheLeader(now))) {
       Thread.ofVirtual().name("give-back").start(this::giveBack);
     }
     before = Optional.of(now);
+  }
+
+  /** This member leads now, or does not. Does not block. */
+  synchronized void leads(boolean now) {
+    boolean begins = now && !leads;
+    leads = now;
+    if (begins && before.filter(this::isLeftToTheLeader).isPresent()) {
+      Thread.ofVirtual().name("give-back").start(this::giveBack);
+    }
+  }
+
+  /** It was emptied while no member ran. The list of one that does not lead may be very old. */
+  private boolean isLeftToTheLeader(Told now) {
+    return leads
+        && now.configMap().files().isEmpty()
+        && Files.exists(ClusterVolumes.additions(inForce.get()));
   }
 
   private static boolean isEmptied(Held before, Held now) {
@@ -43,7 +67,7 @@ final class GivingBack {
 
   private void giveBack() {
     try {
-      var _ = objects.get().edit(asItWas -> asItWas);
+      var _ = objects.apply(inForce.get()).edit(asItWas -> asItWas);
       LOG.info("an object with added zones or keys was empty, and has them again");
     } catch (IOException | ConfigException e) {
       LOG.warn("an object with added zones or keys was empty, and stays so: {}", e.getMessage());

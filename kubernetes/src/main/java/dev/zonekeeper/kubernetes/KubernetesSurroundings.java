@@ -30,6 +30,7 @@ public final class KubernetesSurroundings implements Surroundings {
   private final KubernetesCluster cluster;
   private final KubernetesLeaseStore lease;
   private final RoleOnPods roles;
+  private final GivingBack givingBack;
   private final Events events;
   private final Events.About ownPod;
   private final Events.About leaseObject;
@@ -101,10 +102,10 @@ public final class KubernetesSurroundings implements Surroundings {
             environment.addresses(),
             this::badClusterFile);
     this.roles = new RoleOnPods(api, environment.namespace(), environment.pod(), pods);
-    GivingBack givingBack =
-        new GivingBack(() ->
-            new AddedObjects(
-                api, environment.namespace(), outline.name(), ClusterVolumes.inForce(layout)));
+    this.givingBack =
+        new GivingBack(
+            () -> ClusterVolumes.inForce(layout),
+            folder -> new AddedObjects(api, environment.namespace(), outline.name(), folder));
     added.onChange(() -> added.now().ifPresent(givingBack::told));
     pods.start();
     objects.start();
@@ -162,6 +163,7 @@ public final class KubernetesSurroundings implements Surroundings {
   @Override
   public synchronized void show(Showing now) {
     roles.show(new RoleOnPods.Marks(now.role(), now.inSync()));
+    givingBack.leads(now.role().equals(Names.LEADER));
     shown.ifPresent(before -> tellOfChange(before, now));
     Map<String, String> refusedBefore = shown.map(Showing::refused).orElse(Map.of());
     now.refused()

@@ -60,7 +60,7 @@ final class Strangers {
     }
   }
 
-  private synchronized void enter(HasMetadata resource) throws NotReady {
+  synchronized void enter(HasMetadata resource) throws NotReady {
     if (!hasPlace(resource)) {
       waiting.put(resource.getMetadata().getUid(), resource);
       throw new NotReady(
@@ -75,9 +75,15 @@ final class Strangers {
         && Collections.frequency(taken, resource.getMetadata().getNamespace()) < OF_ONE_NAMESPACE;
   }
 
-  /** Returns who has waited longest, of those who may come now. */
-  private synchronized Optional<HasMetadata> leave(HasMetadata resource) {
-    taken.remove(resource.getMetadata().getNamespace());
+  /** Returns who has waited longest, of those who may come now. Namespaces take turns. */
+  synchronized Optional<HasMetadata> leave(HasMetadata resource) {
+    String namespace = resource.getMetadata().getNamespace();
+    taken.remove(namespace);
+    for (HasMetadata one : List.copyOf(waiting.values())) {
+      if (one.getMetadata().getNamespace().equals(namespace)) {
+        waiting.putLast(one.getMetadata().getUid(), one);
+      }
+    }
     Optional<HasMetadata> next = waiting.values().stream().filter(this::hasPlace).findFirst();
     next.ifPresent(one -> waiting.remove(one.getMetadata().getUid()));
     return next;

@@ -124,6 +124,18 @@ final class TenantsAtAClusterTest {
         .isInstanceOf(NotReady.class);
   }
 
+  @Test
+  void namespaces_take_turns_at_a_place_however_many_of_one_wait() throws Exception {
+    Strangers importing = new Strangers(new Resources(), 1);
+    UpdateKey guest = resource("guest", "z");
+    importing.enter(resource("slow", "a"));
+    for (UpdateKey next : List.of(resource("slow", "b"), resource("slow", "c"), guest)) {
+      assertThatThrownBy(() -> importing.enter(next)).isInstanceOf(NotReady.class);
+    }
+
+    assertThat(importing.leave(resource("slow", "a"))).containsSame(guest);
+  }
+
   private static String holding(Strangers strangers, int places, UpdateKey next) throws NotReady {
     return places == 0
         ? strangers.with(next, () -> "let in")
