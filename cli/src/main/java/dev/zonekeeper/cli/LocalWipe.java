@@ -62,10 +62,10 @@ final class LocalWipe implements Callable<Integer> {
 
   private void checkOthersHaveAll(String name) throws IOException, OperationFailed {
     ClusterStatus now = new StatusReader(dir.folder()).read();
+    // One that is not in sync may have a zone that a leader did without.
     boolean mayHaveAll =
-        now.lease()
-            .map(lease -> lease.inSyncNames().contains(name))
-            .orElseGet(() -> now.member(name).mayLead()); // without a lease nobody knows
+        now.member(name).mayLead()
+            || now.lease().filter(lease -> lease.inSyncNames().contains(name)).isPresent();
     boolean areElsewhere =
         now.members().stream()
             .filter(other -> !other.name().equals(name) && other.healthy())

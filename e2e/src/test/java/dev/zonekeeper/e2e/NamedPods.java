@@ -160,6 +160,14 @@ final class NamedPods implements AutoCloseable {
     return labels == null ? "" : labels.getOrDefault("role", "");
   }
 
+  void removeAnnotations(String pod) {
+    client
+        .pods()
+        .inNamespace(NAMESPACE)
+        .withName(pod)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": null}}");
+  }
+
   void removeRole(String name) {
     client
         .pods()

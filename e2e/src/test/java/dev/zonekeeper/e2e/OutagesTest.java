@@ -226,6 +226,7 @@ final class OutagesTest {
     assertThat(cluster.status().inSync()).doesNotContain(behind.name());
     List<String> lost = List.of(before.leader(), before.standbys().getLast());
     lost.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
+    assertThat(cluster.zonekeeper("local wipe", behind.name()).err()).contains("the only copy");
     for (String member : lost) {
       assertThat(cluster.zonekeeper("local wipe", member).err()).contains("the only copy");
       cluster.zonekeeper("local wipe", member, "--accept-data-loss").expect(0);

@@ -193,6 +193,19 @@ class PodRolesTest {
   }
 
   @Test
+  void a_leader_whose_annotations_were_taken_off_gives_the_label_up_all_the_same()
+      throws IOException {
+    PodRoles a = roles("a");
+    a.leads(2, () -> true);
+    await().until(() -> pods.role("a").equals("leader"));
+    pods.removeAnnotations("a");
+
+    a.follows("its time is over");
+
+    await().until(() -> pods.role("a").equals("standby"));
+  }
+
+  @Test
   void a_label_that_somebody_has_changed_is_put_right() throws IOException {
     PodRoles a = roles("a");
     a.leads(2, () -> true);

@@ -150,8 +150,8 @@ public final class Rndc {
     return ControlMessage.receive(in, key);
   }
 
-  /** Class and view need not be said: there is one of each. */
+  /** With its last dot, or a zone "-clean" would be an option. There is one class and one view. */
   private static String argument(Name zone) {
-    return zone.equals(Name.root) ? "." : zone.toString(true);
+    return zone.toString();
   }
 }

@@ -59,6 +59,14 @@ class RndcTest {
   }
 
   @Test
+  void aZoneThatIsCalledAsAnOptionIsAZone() throws Exception {
+    Rndc rndc = fixture.primary(fixture.settings("primary-0")).rndc();
+
+    assertThatThrownBy(() -> rndc.sync(Name.fromConstantString("-clean.")))
+        .hasMessageContaining("not found");
+  }
+
+  @Test
   void aSecondaryIsRefreshedAndTransferredAnew() throws Exception {
     NamedSettings leading = fixture.settings("primary-0");
     fixture.primary(leading);

@@ -61,6 +61,10 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
   private final Thread thread;
   private Optional<String> uid = Optional.empty();
+
+  /** It has labelled its pod, whoever has taken the annotations off since. */
+  private boolean isLabelOurs;
+
   private int conflicts;
   private boolean wasAway;
   private boolean warnedOfStranger;
@@ -135,7 +139,9 @@ public final class PodRoles implements Announcer, AutoCloseable {
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
-      failIfOfOthers(pod);
+      if (!isLabelOurs) {
+        failIfOfOthers(pod);
+      }
       if (wasAway) {
         wasAway = false;
         backSince = Optional.of(System.nanoTime());
@@ -342,6 +348,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
             "annotations",
             annotations);
     api.patchMetadata(pods + "/" + pod.get("name").text(), Map.of("metadata", metadata));
+    isLabelOurs |= pod.get("name").text().equals(self);
   }
 
   /** Returns when the last word is said, or after a second. */
