@@ -134,12 +134,17 @@ final class CatalogWriter {
 
   /**
    * A member drops a zone as soon as its catalog says so, and this leader only when that is
-   * committed, for which it may need that very member to come into the in-sync set.
+   * committed, for which it may need that very member to come into the in-sync set. That one may
+   * have an old copy: so nobody may stay in sync beside it who would serve the zone again.
    */
-  private void sayWhatGoes() throws IOException {
+  private void sayWhatGoes() throws NotCommittedException, IOException, InterruptedException {
     Catalog now = zones.read();
-    Set<Name> staying = now.without(now.in(Stage.GONE).names()).names();
-    desk.allGoBut(staying, new ZoneSerial(zones.readAt().getSerial()), term);
+    ZoneSerial serial = new ZoneSerial(zones.readAt().getSerial());
+    Set<Name> going = desk.zonesBut(now.without(now.in(Stage.GONE).names()).names());
+    if (!going.isEmpty()) {
+      desk.awaitCatalogHeld(serial, HELD);
+      desk.goBy(serial, going, term);
+    }
   }
 
   /** What was read in an earlier term may lack what another leader has added since. */

@@ -10,6 +10,9 @@ import dev.zonekeeper.elect.Turn.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +30,9 @@ import java.util.Set;
 public final class Candidate {
   /** What a lease that was given back is respected for: client-go writes the same. */
   static final Duration GIVEN_BACK = Duration.ofSeconds(1);
+
+  /** An older one that arrives counts as somebody else's. */
+  private static final int ATTEMPTS_KEPT = 16;
 
   /** The term that somebody has written, if an election can have come so far; else 0. */
   public static long term(long written) {
@@ -50,10 +56,8 @@ public final class Candidate {
   private Optional<Seen> seen = Optional.empty();
   private long highestTerm;
 
-  /**
-   * The last term that it has tried to begin; 0 if another one was seen to have it, or a later one.
-   */
-  private long triedTerm;
+  /** The times, to the millisecond, that it wrote when it last tried to begin a term. */
+  private final Deque<Instant> attempts = new ArrayDeque<>();
 
   /** The last term that another one was seen to have. */
   private long othersTerm;
@@ -206,11 +210,6 @@ public final class Candidate {
       othersTerm = Math.max(othersTerm, now.lease().epoch());
     }
     if (now.lease().holder().isPresent()
-        && !isOwn(now.lease())
-        && now.lease().epoch() >= triedTerm) {
-      triedTerm = 0;
-    }
-    if (now.lease().holder().isPresent()
         && seen.filter(s -> s.lease().lease().equals(now.lease())).isPresent()) {
       seen = seen.map(s -> new Seen(now, s.at(), s.respected()));
     } else if (seen.isEmpty() || !seen.get().lease().version().equals(now.version())) {
@@ -256,7 +255,8 @@ public final class Candidate {
   private boolean isOwn(Lease lease) {
     return lease.isHeldBy(around.identity())
         && lease.epoch() > othersTerm
-        && lease.epoch() <= triedTerm;
+        && (lease.epoch() == ledTerm
+            || attempts.contains(lease.renewedAt().truncatedTo(ChronoUnit.MILLIS)));
   }
 
   /** Who lost the lease goes by what it wrote there, not by what was put in its place. */
@@ -287,7 +287,10 @@ public final class Candidate {
   private Turn take(Versioned now) {
     Duration sent = around.uptime().now();
     Lease mine = lease(Optional.of(around.identity()), highestTerm + 1);
-    triedTerm = mine.epoch();
+    attempts.addLast(mine.renewedAt().truncatedTo(ChronoUnit.MILLIS));
+    if (attempts.size() > ATTEMPTS_KEPT) {
+      attempts.removeFirst();
+    }
     try {
       switch (around.store().compareAndSet(Optional.of(now.version()), mine)) {
         case Applied taken -> {

@@ -61,6 +61,32 @@ class CandidateTest {
     assertThat(world.term()).isEqualTo(6);
   }
 
+  /** Another one has begun the term that it was trying for, and may still work. */
+  @Test
+  void its_name_in_a_term_that_it_did_not_begin_does_not_make_the_lease_its_own() {
+    World world = new World(1, 1);
+    world.write(Optional.of(Candidate.free(Instant.EPOCH)));
+    world.cutOffAll(true);
+    world.run(Duration.ZERO, Duration.ofSeconds(5));
+
+    world.write(
+        Optional.of(
+            new Lease(
+                Optional.of(world.firstIdentity()),
+                2,
+                1,
+                Instant.EPOCH.plusSeconds(99),
+                LEASE,
+                Set.of(),
+                Optional.empty())));
+    world.cutOffAll(false);
+    world.run(Duration.ZERO, Duration.ofSeconds(14));
+    assertThat(world.running()).isEmpty();
+
+    world.run(Duration.ZERO, Duration.ofSeconds(6));
+    assertThat(world.running()).hasSize(1);
+  }
+
   @Test
   void when_all_is_well_again_one_leads() {
     for (int seed = 0; seed < SEEDS / 4; seed++) {

@@ -80,6 +80,16 @@ final class World {
     running().getFirst().cutOff = true;
   }
 
+  /** The same for all, or for none. */
+  void cutOffAll(boolean are) {
+    replicas.forEach(one -> one.cutOff = are);
+  }
+
+  /** What the lease calls the first replica. */
+  String firstIdentity() {
+    return replicas.getFirst().name + "_0";
+  }
+
   /** Each wall clock is set anew, up to a day ahead or behind. */
   void setClocks() {
     replicas.forEach(one -> one.wallClockOff = random.nextInt(-86_400_000, 86_400_000));

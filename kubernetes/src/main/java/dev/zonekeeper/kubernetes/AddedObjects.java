@@ -37,7 +37,7 @@ public final class AddedObjects {
   private static final int MOST_BYTES = 1 << 20;
 
   private static final int LONGEST_NAME = 200;
-  private static final Duration FILLED_WITHIN = Duration.ofSeconds(10);
+  private static final Duration FILLED_WITHIN = Duration.ofMinutes(1);
 
   /** In the cluster's ConfigMap. */
   static final String EMPTY_ZONE = "empty-zone";

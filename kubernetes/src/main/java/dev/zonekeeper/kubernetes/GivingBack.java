@@ -6,6 +6,7 @@ import dev.zonekeeper.kubernetes.ClusterObjects.Told;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GivingBack {
   private static final Logger LOG = LoggerFactory.getLogger(GivingBack.class);
+  private static final Duration AGAIN = Duration.ofSeconds(10);
 
   private final Function<Path, AddedObjects> objects;
   private final Supplier<Path> inForce;
@@ -49,7 +51,7 @@ final class GivingBack {
   synchronized void leads(boolean now) {
     boolean begins = now && !leads;
     leads = now;
-    if (begins && before.filter(this::isLeftToTheLeader).isPresent()) {
+    if (begins && isStillLeftToTheLeader()) {
       Thread.ofVirtual().name("give-back").start(this::giveBack);
     }
   }
@@ -65,12 +67,28 @@ final class GivingBack {
     return !before.files().isEmpty() && now.files().isEmpty();
   }
 
+  private synchronized boolean isStillLeftToTheLeader() {
+    return before.filter(this::isLeftToTheLeader).isPresent();
+  }
+
   private void giveBack() {
+    try {
+      while (!isGivenBack() && isStillLeftToTheLeader()) {
+        Thread.sleep(AGAIN);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isGivenBack() {
     try {
       var _ = objects.apply(inForce.get()).edit(asItWas -> asItWas);
       LOG.info("an object with added zones or keys was empty, and has them again");
+      return true;
     } catch (IOException | ConfigException e) {
-      LOG.warn("an object with added zones or keys was empty, and stays so: {}", e.getMessage());
+      LOG.warn("an object with added zones or keys is empty: {}", e.getMessage());
+      return false;
     }
   }
 }

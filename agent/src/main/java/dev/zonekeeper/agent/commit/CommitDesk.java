@@ -283,17 +283,24 @@ public final class CommitDesk implements Commits {
     return given;
   }
 
+  /** The zones of clients that it commits, without those. */
+  public Set<Name> zonesBut(Set<Name> those) {
+    Set<Name> others = new HashSet<>(zones.keySet());
+    others.removeAll(those);
+    others.remove(ZoneSpec.CATALOG);
+    return others;
+  }
+
   /**
-   * The catalog with that serial, committed or not, has only these zones. Clients see no other any
-   * more, and who has confirmed it need not hold one; until {@link #zones}, or the term's end.
+   * The catalog with that serial, committed or not, lacks these zones. Clients see them no more,
+   * and who has confirmed it need not hold them; until {@link #zones}, or the epoch's end.
    */
-  public synchronized void allGoBut(Set<Name> staying, ZoneSerial catalog, long thatEpoch) {
+  public synchronized void goBy(ZoneSerial catalog, Set<Name> going, long thatEpoch) {
     if (isOpen(thatEpoch)) {
-      Set<Name> going = new HashSet<>(zones.keySet());
-      going.removeAll(staying);
-      going.remove(ZoneSpec.CATALOG);
       hidden = union(hidden, going);
-      going.forEach(zone -> zones.get(zone).goesBy(Optional.of(catalog)));
+      zones.values().stream()
+          .filter(zone -> going.contains(zone.zone()))
+          .forEach(zone -> zone.goesBy(Optional.of(catalog)));
     }
   }
 

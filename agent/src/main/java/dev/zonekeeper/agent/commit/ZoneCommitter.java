@@ -107,6 +107,7 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
       hadHead |= line.head().isPresent();
       line.begin(newEpoch, waitsFor, required);
       term.begin();
+      goesBy = Optional.empty();
       intake.open();
       feeds.forgetAll();
       waiters.makeAllRiders();
@@ -119,7 +120,6 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
   void close(String why) {
     term.locked(() -> {
       term.end(why);
-      goesBy = Optional.empty();
       waiters.failAll(why);
       line.forgetChanges();
       feeds.forgetAll();

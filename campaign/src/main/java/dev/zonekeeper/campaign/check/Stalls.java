@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 /** Times without an acknowledged update that are longer than any fault can excuse. */
 public final class Stalls {
-  /** Twice the longest time for which a fault is kept up. */
+  /** A fault is kept up for a minute at most; the rest is for coming back. */
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
   private Stalls() {}

@@ -49,13 +49,18 @@ public record Platform(
 
   /** Deletes the operator's pods without a grace period. */
   void killOperator() throws IOException, InterruptedException {
-    kubectl(
-        "delete",
-        "pods",
-        "--namespace=" + operator.orElseThrow(),
-        "--selector=app.kubernetes.io/name=zonekeeper-operator",
-        "--grace-period=0",
-        "--force");
+    String deleted =
+        kubectl(
+            "delete",
+            "pods",
+            "--namespace=" + operator.orElseThrow(),
+            "--selector=app.kubernetes.io/name=zonekeeper-operator",
+            "--grace-period=0",
+            "--force",
+            "--output=name");
+    if (deleted.isBlank()) {
+      throw new IOException("namespace %s has no pod of the operator".formatted(operator.get()));
+    }
   }
 
   /** Has the user's program do that. */

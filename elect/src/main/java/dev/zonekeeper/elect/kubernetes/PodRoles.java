@@ -186,6 +186,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
    */
   private boolean isLeftToTheNext(Json pod) {
     return !closed
+        && isOurs(pod)
         && LEADER.equals(pod.get("labels").get(label).text())
         && backSince
             .filter(since -> System.nanoTime() - since < timing.lease().toNanos())
