@@ -208,4 +208,5 @@ boot() {
   start_kubelet "$1"
   wait_until 60 kubelet_answers "$1" && wait_until 60 node_is_ready "$1" ||
     die "node-$1 does not become ready"
+  running proxy || start_proxy # it ends when the Node is deleted whose name it has
 }

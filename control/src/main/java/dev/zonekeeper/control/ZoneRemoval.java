@@ -43,7 +43,7 @@ public final class ZoneRemoval {
     if (named.isEmpty()) {
       // Left from a removal that no leader saw: it takes out only what its file once had.
       change.make(
-          cluster -> with(cluster, new ClusterFile.Zone(zone, Optional.empty(), List.of())));
+          cluster -> with(meant(cluster), new ClusterFile.Zone(zone, Optional.empty(), List.of())));
     }
     change.make(cluster -> {
       if (named.isPresent() && !cluster.zone(zone).equals(named)) {
@@ -51,12 +51,7 @@ public final class ZoneRemoval {
             "zone %s was removed or replaced meanwhile; see: zone list"
                 .formatted(zone.toString(true)));
       }
-      ClusterFile left = without(cluster, zone);
-      if (left.zones().isEmpty() && left.keys().isEmpty()) {
-        throw new ConfigException(
-            "members take a cluster file with neither zones nor keys for a mistake; first: key add spare --transfer");
-      }
-      return left;
+      return meant(without(cluster, zone));
     });
     waiting.until(
         () ->
@@ -68,6 +63,14 @@ public final class ZoneRemoval {
     if (seed.isPresent()) {
       place.discard(seed.get());
     }
+  }
+
+  private static ClusterFile meant(ClusterFile cluster) throws ConfigException {
+    if (cluster.zones().isEmpty() && cluster.keys().isEmpty()) {
+      throw new ConfigException(
+          "members take a cluster file with neither zones nor keys for a mistake; first: key add spare --transfer");
+    }
+    return cluster;
   }
 
   private static Optional<String> stillServing(ClusterStatus status, String zone) {

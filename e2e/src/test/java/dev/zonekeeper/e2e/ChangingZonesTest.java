@@ -272,6 +272,9 @@ final class ChangingZonesTest {
           .atMost(LocalCluster.HEALING)
           .until(() ->
               cluster.zonekeeper("local status").out().contains("names neither zones nor keys"));
+      String emptied = Files.readString(file);
+      cluster.zonekeeper("zone remove", zone).expect(2);
+      assertThat(file).hasContent(emptied);
       write("goes-on");
       cluster.zonekeeper("zone add", "after." + zone).expect(0);
       assertThat(atTheLeader("kept")).as("nobody asked for it to go").containsExactly(ADDRESS);
