@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -149,9 +151,15 @@ final class MessageChecks {
               && (records.getFirst().getType() == Type.CNAME
                   || records.getFirst().getType() == Type.DNAME);
       // Not all of them always: dnsjava follows pointers into the header, where no name is.
-      assertThat(aliased ? records.stream().map(Record::getName).toList() : List.of())
+      assertThat(aliased ? records.stream().flatMap(MessageChecks::names).toList() : List.of())
           .containsAll(owners);
     }
+  }
+
+  private static Stream<Name> names(Record record) {
+    return record instanceof CNAMERecord alias
+        ? Stream.of(alias.getName(), alias.getTarget())
+        : Stream.of(record.getName());
   }
 
   private void strangersAreTurnedAwayCheaply() throws Exception {

@@ -350,18 +350,26 @@ class DnsServerTest {
                 .withCounts(100, 50, 50)
                 .withBytes(1 << 20, 64 << 10, 65535),
             (message, exchange) -> exchange.answer(new byte[60_000]));
+    List<Socket> deaf = new ArrayList<>();
     for (int i = 0; i < 20; i++) { // each may leave 64 KiB unread, all together 1 MiB
-      Socket deaf = tcp(server);
-      try {
-        for (int id = 0; id < 400; id++) {
-          send(deaf, query(id));
-        }
-      } catch (SocketException e) {
-        // it has been closed
-      }
+      deaf.add(tcp(server));
     }
 
-    await().until(() -> server.count(ServerEvent.UNREAD_CLOSED) > 0);
+    // The kernel takes megabytes first, and a query too many gets a short answer.
+    await()
+        .atMost(LONG)
+        .until(() -> {
+          for (Socket one : deaf) {
+            try {
+              for (int id = 0; id < 100; id++) {
+                send(one, query(id));
+              }
+            } catch (SocketException e) {
+              // it has been closed
+            }
+          }
+          return server.count(ServerEvent.UNREAD_CLOSED) > 0;
+        });
     await().until(() -> server.messagesInFlight() == 0);
     assertThat(exchange(tcp(server), query(1))).hasSize(60_000);
   }
