@@ -168,10 +168,15 @@ final class Term {
     return Turn.AGAIN_SOON;
   }
 
+  /** Its name in a later term is what somebody has written over another's. */
+  private boolean isOfThisTerm(Lease found) {
+    return found.isHeldBy(around.identity()) && found.epoch() <= number;
+  }
+
   /** The lease is not as this replica left it. */
   private void resolve(Optional<Versioned> now) throws IOException {
     Optional<Lease> found = now.map(Versioned::lease);
-    boolean mine = found.filter(l -> l.isHeldBy(around.identity())).isPresent();
+    boolean mine = found.filter(this::isOfThisTerm).isPresent();
     boolean nobodys = found.flatMap(Lease::holder).isEmpty();
     boolean later = found.filter(l -> l.epoch() > number).isPresent();
     if (mine) {
@@ -237,7 +242,7 @@ final class Term {
             .next(around.clock().instant());
     try {
       if (around.store().compareAndSet(Optional.of(lease.version()), free) instanceof Conflict other
-          && other.now().filter(l -> l.lease().isHeldBy(around.identity())).isPresent()) {
+          && other.now().map(Versioned::lease).filter(this::isOfThisTerm).isPresent()) {
         lease = new Versioned(lease.lease(), other.now().get().version());
         return triesToGiveBack == 0;
       }

@@ -253,18 +253,22 @@ public final class PodRoles implements Announcer, AutoCloseable {
   }
 
   /** A change by somebody else does as well, if the pod has not the label after it. */
-  private void fence(Json other, Leader leader) throws IOException {
-    try {
-      takeFrom(other, Long.toString(leader.term()));
-    } catch (Refused refused) {
-      if (!refused.isConflict() || hasTheLabel(other.get("name").text())) {
-        throw refused;
+  private void fence(Json listed, Leader leader) throws IOException {
+    Json other = listed;
+    for (int tries = 1;
+        tries == 1 || LEADER.equals(other.get("labels").get(label).text());
+        tries++) {
+      try {
+        takeFrom(other, Long.toString(leader.term()));
+        return;
+      } catch (Refused refused) {
+        if (!refused.isConflict() || tries == TRIES) {
+          throw refused;
+        }
       }
+      other = api.metadata(pods + "/" + other.get("name").text());
+      failUnless(leader.still());
     }
-  }
-
-  private boolean hasTheLabel(String name) throws IOException {
-    return LEADER.equals(api.metadata(pods + "/" + name).get("labels").get(label).text());
   }
 
   /** All others are done: a change of its own pod is no reason to begin with them again. */
