@@ -61,7 +61,12 @@ final class CatalogWriter {
     Catalog now = zones.read();
     head = zones.readAt();
     desk.awaitCommitted(ZoneSpec.CATALOG, head.getSerial()); // named may have done one more, late
-    return become(now, now.settled(epoch()));
+    try {
+      return become(now, now.settled(epoch()));
+    } catch (NotCommittedException tooFew) {
+      sayWhatGoes();
+      throw tooFew;
+    }
   }
 
   /** Commits the next catalog, and then serves it. */
@@ -113,21 +118,16 @@ final class CatalogWriter {
   }
 
   /**
-   * Who comes into the in-sync set may have an old copy of a zone that this member leads without.
-   * So it has to confirm a catalog that says who may have the last one, and all that are in sync
-   * now and answer have to know it. It need not be committed: who comes may be the one that is
-   * missing for that.
+   * Who comes into the in-sync set may have an old copy of a zone that this member leads without,
+   * or that is gone. So it has to confirm a catalog that says so, and who may have the last one,
+   * and all that are in sync now and answer have to know it. It need not be committed: who comes
+   * may be the one that is missing for that.
    */
   private void sayWhoHolds() throws NotCommittedException, IOException, InterruptedException {
-    if (!zones.lacking().isEmpty()) {
+    if (!zones.lacking().isEmpty() || zones.isAnyGoing()) {
       desk.raiseCatalog(HELD);
       Catalog now = zones.read();
-      SOARecord soa = zones.readAt();
-      for (Catalog.Change change : now.changesTo(now.with(zones.lost(now, term)))) {
-        failIfOver();
-        soa = parts.local().change(soa, change.removed(), change.added());
-      }
-      desk.awaitCatalogHeld(new ZoneSerial(soa.getSerial()), HELD);
+      desk.awaitCatalogHeld(write(now, now.with(zones.lost(now, term))), HELD);
     }
     desk.admitIn(term);
   }
@@ -138,13 +138,26 @@ final class CatalogWriter {
    * have an old copy: so nobody may stay in sync beside it who would serve the zone again.
    */
   private void sayWhatGoes() throws NotCommittedException, IOException, InterruptedException {
+    desk.raiseCatalog(HELD);
     Catalog now = zones.read();
-    ZoneSerial serial = new ZoneSerial(zones.readAt().getSerial());
-    Set<Name> going = desk.zonesBut(now.without(now.in(Stage.GONE).names()).names());
+    Set<Name> going = desk.zonesBut(now.in(Stage.SERVED).names());
     if (!going.isEmpty()) {
+      // One that was being made is taken back: it may be that nobody can get it.
+      ZoneSerial serial = write(now, now.without(now.in(Stage.NEW).names()));
       desk.awaitCatalogHeld(serial, HELD);
       desk.goBy(serial, going, term);
     }
+  }
+
+  /** Changes what was read just now, whether or not that can be committed. */
+  private ZoneSerial write(Catalog now, Catalog next)
+      throws NotCommittedException, IOException, InterruptedException {
+    SOARecord soa = zones.readAt();
+    for (Catalog.Change change : now.changesTo(next)) {
+      failIfOver();
+      soa = parts.local().change(soa, change.removed(), change.added());
+    }
+    return new ZoneSerial(soa.getSerial());
   }
 
   /** What was read in an earlier term may lack what another leader has added since. */

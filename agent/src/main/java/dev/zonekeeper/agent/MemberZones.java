@@ -287,7 +287,7 @@ final class MemberZones {
     lacking = Map.copyOf(without);
     tellDesk(named.plan(), visible);
     boolean hasAll = visible.specs().stream().allMatch(zone -> !isLacking(zone) || zone.isStatic());
-    desk.ifPresent(d -> d.admit(hasAll));
+    desk.ifPresent(d -> d.admit(hasAll && !isAnyGoing()));
     return lacking();
   }
 
@@ -369,6 +369,13 @@ final class MemberZones {
       LOG.error("it leads without {}: {}", name, why);
     }
     lacking = Map.copyOf(without);
+  }
+
+  /**
+   * Whether its catalog has a zone as gone, which members that do not know that would serve again.
+   */
+  synchronized boolean isAnyGoing() {
+    return !catalog.orElse(Catalog.EMPTY).in(Stage.GONE).zones().isEmpty();
   }
 
   /** The zones that this member leads without. */

@@ -8,6 +8,7 @@ import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.StatusReader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,6 +22,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = "Stop a member and throw its disk away.")
 final class LocalWipe implements Callable<Integer> {
+  private static final Duration TAKEOVER = Duration.ofSeconds(30);
+
   private final Terminal terminal;
   @Mixin private DirOption dir;
 
@@ -60,17 +63,35 @@ final class LocalWipe implements Callable<Integer> {
     return 0;
   }
 
+  /** Only a leader says which zones it does without; where one is about to be, it is waited for. */
+  private ClusterStatus status(String name) throws IOException, OperationFailed {
+    StatusReader reader = new StatusReader(dir.folder());
+    ClusterStatus now = reader.read();
+    if (acceptDataLoss || now.leader().isPresent() || !isAnotherInSync(now, name)) {
+      return now;
+    }
+    terminal
+        .waiting()
+        .until(
+            () ->
+                reader.read().leader().isPresent() ? Optional.empty() : Optional.of("nobody leads"),
+            TAKEOVER);
+    return reader.read();
+  }
+
+  private static boolean isAnotherInSync(ClusterStatus now, String name) {
+    return now.members().stream()
+        .filter(other -> !other.name().equals(name) && other.healthy())
+        .anyMatch(now::isInSync);
+  }
+
   private void checkOthersHaveAll(String name) throws IOException, OperationFailed {
-    ClusterStatus now = new StatusReader(dir.folder()).read();
+    ClusterStatus now = status(name);
     // One that is not in sync may have a zone that a leader did without.
     boolean mayHaveAll =
         now.member(name).mayLead()
             || now.lease().filter(lease -> lease.inSyncNames().contains(name)).isPresent();
-    boolean areElsewhere =
-        now.members().stream()
-            .filter(other -> !other.name().equals(name) && other.healthy())
-            .anyMatch(now::isInSync);
-    if (mayHaveAll && !areElsewhere && !acceptDataLoss) {
+    if (mayHaveAll && !isAnotherInSync(now, name) && !acceptDataLoss) {
       throw OperationFailed.refused(
           "%s may have the only copy of acknowledged updates: wait until another member is in sync, or give --accept-data-loss"
               .formatted(name));

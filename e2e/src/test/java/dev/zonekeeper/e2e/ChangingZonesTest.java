@@ -501,6 +501,41 @@ final class ChangingZonesTest {
     cluster.start(standbys.getLast());
   }
 
+  /**
+   * Its one record is too large for a transfer, so it is taken back, which needs a second member.
+   */
+  @Test
+  void and_while_a_zone_is_made_that_it_cannot_get() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    Path seed = zoneFile("big TXT " + ("x".repeat(255) + " ").repeat(255) + "x".repeat(200), 1);
+    List<String> standbys = cluster.awaitWhole().standbys();
+    String big = zone;
+    zone = LocalCluster.ZONE;
+    cluster.kill(standbys.getFirst(), What.BOTH, Signal.KILL);
+    await().atMost(LocalCluster.HEALING).until(() -> write(leaderAddress(), "a").equals("NOERROR"));
+    LocalCluster.edit(
+        file,
+        whole ->
+            whole
+                .withArrayProperty("zones")
+                .addObject()
+                .put("name", big)
+                .put("seed", seed.toString()));
+    await()
+        .atMost(LocalCluster.HEALING)
+        .until(() ->
+            Files.readString(cluster.folder(standbys.getLast()).resolve("data/named.conf"))
+                .contains(big));
+    cluster.kill(standbys.getLast(), What.BOTH, Signal.KILL);
+
+    cluster.start(standbys.getFirst());
+    Files.writeString(file, before);
+
+    await().atMost(LocalCluster.START).until(() -> write(leaderAddress(), "b").equals("NOERROR"));
+    cluster.start(standbys.getLast());
+  }
+
   /** One zone must not stop the others, and people must learn of it. */
   @Test
   void a_zone_that_no_member_can_load_is_named_by_the_status_and_can_be_made_again()
