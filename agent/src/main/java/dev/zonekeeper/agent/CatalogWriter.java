@@ -112,6 +112,11 @@ final class CatalogWriter {
     }
   }
 
+  /** Whether no other member is in sync. */
+  boolean isAlone() {
+    return leader.inSync().size() == 1;
+  }
+
   long epoch() throws NotCommittedException {
     return desk.epoch()
         .orElseThrow(() -> new NotCommittedException("this member does not lead any more"));

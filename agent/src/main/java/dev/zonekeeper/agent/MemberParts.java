@@ -104,7 +104,8 @@ final class MemberParts implements AutoCloseable {
             new Whereabouts(
                     surroundings.cluster()::current,
                     surroundings.cluster().isSureOfAddresses(),
-                    settings.everywhere(MemberSettings::peer))
+                    settings.everywhere(MemberSettings::peer),
+                    settings.run().resolve("peers"))
                 ::of);
     this.roleFile = new RoleFile(settings.run());
   }

@@ -40,6 +40,9 @@ final class NewZones {
   /** What members may take for each, beyond {@link CatalogWriter#HELD} for all. */
   private static final Duration HELD_PER_ZONE = Duration.ofMillis(200);
 
+  /** At a record that no message has room for, named stops without a word. */
+  private static final Duration SILENCE = Duration.ofSeconds(15);
+
   /**
    * So many zones are made in one go. At each member their first transfers take turns with those of
    * all other zones, and other wishes wait for them.
@@ -223,8 +226,23 @@ final class NewZones {
           notHeld.add(name);
         }
       }
+      if (catalog.isAlone() && !notHeld.contains(name) && !isGivenOut(name, wish)) {
+        notHeld.add(name);
+      }
     }
     return notHeld;
+  }
+
+  /** No member has tried; one that came later and could not get it would never be in sync. */
+  private boolean isGivenOut(Name name, Wish wish) {
+    try {
+      parts.local().transfer(name, SILENCE, _ -> {});
+      return true;
+    } catch (IOException e) {
+      refused.add(
+          name, "named does not transfer it; a record may be too large: " + e.getMessage(), wish);
+      return false;
+    }
   }
 
   /** No member leaves the in-sync set because of a new zone, but it may be dead. */

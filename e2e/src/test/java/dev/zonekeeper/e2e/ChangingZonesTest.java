@@ -44,6 +44,10 @@ final class ChangingZonesTest {
   private static final AtomicInteger ZONES = new AtomicInteger();
   private static final String ADDRESS = "192.0.2.1";
 
+  /** named loads it, and no message has room for it. */
+  private static final String TOO_LARGE =
+      "big TXT " + ("x".repeat(255) + " ").repeat(255) + "x".repeat(200);
+
   /** named gives up the right of root to write all the same. */
   private static final Set<PosixFilePermission> READ_ONLY =
       PosixFilePermissions.fromString("r--r-----");
@@ -508,7 +512,7 @@ final class ChangingZonesTest {
   void and_while_a_zone_is_made_that_it_cannot_get() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     String before = Files.readString(file);
-    Path seed = zoneFile("big TXT " + ("x".repeat(255) + " ").repeat(255) + "x".repeat(200), 1);
+    Path seed = zoneFile(TOO_LARGE, 1);
     List<String> standbys = cluster.awaitWhole().standbys();
     String big = zone;
     zone = LocalCluster.ZONE;
@@ -534,6 +538,22 @@ final class ChangingZonesTest {
 
     await().atMost(LocalCluster.START).until(() -> write(leaderAddress(), "b").equals("NOERROR"));
     cluster.start(standbys.getLast());
+  }
+
+  @Test
+  void a_leader_that_is_alone_refuses_such_a_zone() throws Exception {
+    try (LocalCluster alone =
+        LocalCluster.up("--primaries", "1", "--secondaries", "0", "--min-in-sync", "1")) {
+      String seed = zoneFile(TOO_LARGE, 1).toString();
+      LocalCluster.edit(
+          alone.dir().resolve("cluster.json"),
+          whole ->
+              whole.withArrayProperty("zones").addObject().put("name", zone).put("seed", seed));
+
+      await()
+          .atMost(LocalCluster.START)
+          .until(() -> !alone.logs().mentions("primary-0", "named does not transfer it").isEmpty());
+    }
   }
 
   /** One zone must not stop the others, and people must learn of it. */

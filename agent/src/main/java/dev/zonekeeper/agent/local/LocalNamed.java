@@ -264,6 +264,15 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
+    transfer(zone, TRANSFER_LIMIT, onMessage);
+  }
+
+  /**
+   * The same for who waits less.
+   *
+   * @param silence for how long named may say nothing
+   */
+  public void transfer(Name zone, Duration silence, Consumer<byte[]> onMessage) throws IOException {
     Message query = Message.newQuery(Record.newRecord(zone, Type.AXFR, DClass.IN));
     query.getHeader().unsetFlag(Flags.RD);
     key().apply(query, null);
@@ -271,7 +280,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     TransferProgress progress = new TransferProgress(bytes);
     pool.stream(
         bytes,
-        TRANSFER_LIMIT,
+        silence,
         part -> {
           onMessage.accept(part);
           return goesOn(progress, part);

@@ -1,12 +1,18 @@
 package dev.zonekeeper.agent.peer;
 
+import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ClusterSource;
 import dev.zonekeeper.dns.net.Addresses;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -15,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Where the other members' peer ports may be. The cluster file says it, but where people write that
  * a member that runs does not move because somebody edits it: so the places that the file named
- * before count, too. Who answers there says who it is.
+ * before count, too. Who answers there says who it is. They are kept over a restart: one that the
+ * file names no more may lead for as long as it is needed.
  */
 public final class Whereabouts {
   private static final Logger LOG = LoggerFactory.getLogger(Whereabouts.class);
@@ -27,6 +34,7 @@ public final class Whereabouts {
   private final boolean isSure;
   private final List<InetSocketAddress> own;
   private final Map<String, List<InetSocketAddress>> places = new HashMap<>();
+  private final Path kept;
   private ClusterFile seen;
 
   /**
@@ -34,8 +42,11 @@ public final class Whereabouts {
    *
    * @param isSure see {@link ClusterSource#isSureOfAddresses}
    * @param own this member's peer port, at all its addresses
+   * @param kept a file for the last place of each; not used if the source is sure
    */
-  public Whereabouts(Supplier<ClusterFile> cluster, boolean isSure, List<InetSocketAddress> own) {
+  public Whereabouts(
+      Supplier<ClusterFile> cluster, boolean isSure, List<InetSocketAddress> own, Path kept) {
+    this.kept = kept;
     this.cluster = cluster;
     this.isSure = isSure;
     this.own = List.copyOf(own);
@@ -51,8 +62,29 @@ public final class Whereabouts {
     if (now != seen) {
       seen = now;
       now.members().forEach(this::see);
+      if (!isSure) {
+        keep();
+      }
     }
     return places.getOrDefault(member, List.of());
+  }
+
+  /** Adds those of before that no file has named since, and writes all down. */
+  private void keep() {
+    try {
+      String before = Files.exists(kept) ? Files.readString(kept) : "";
+      for (String[] line : before.lines().map(line -> line.split(" ", 2)).toList()) {
+        places.putIfAbsent(line[0], List.of(Addresses.parse(line[line.length - 1])));
+      }
+      StringBuilder now = new StringBuilder();
+      new TreeMap<>(places)
+          .forEach((name, at) -> now.append(name + " " + Addresses.format(at.getFirst()) + "\n"));
+      if (!before.contentEquals(now)) {
+        AtomicFile.write(kept, now.toString().getBytes(StandardCharsets.UTF_8), "rw-r--r--");
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.warn("{}: where members were is not kept for the next start: {}", kept, e.toString());
+    }
   }
 
   private void see(ClusterFile.Member member) {

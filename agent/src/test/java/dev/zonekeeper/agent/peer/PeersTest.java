@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -42,6 +44,8 @@ class PeersTest {
       Message.newQuery(
               Record.newRecord(Name.fromConstantString("example.com."), Type.AXFR, DClass.IN))
           .toWire();
+
+  @TempDir private Path folder;
 
   private static final ClusterKeys KEYS =
       new ClusterKeys(List.of(TsigKey.generate("cluster", new SecureRandom())));
@@ -63,7 +67,9 @@ class PeersTest {
     return new Peers(
         codec,
         () -> new Sender("me", "1"),
-        new Whereabouts(() -> file, isSureOfAddresses, List.of(old.address()))::of);
+        new Whereabouts(
+                () -> file, isSureOfAddresses, List.of(old.address()), folder.resolve("peers"))
+            ::of);
   }
 
   /** A cluster file that has the member there. */

@@ -62,7 +62,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private final Thread thread;
   private Optional<String> uid = Optional.empty();
 
-  /** It has labelled its pod, whoever has taken the annotations off since. */
+  /** Its pod was of this election, whoever has taken the annotations off since. */
   private boolean isLabelOurs;
 
   private int conflicts;
@@ -139,6 +139,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
+      isLabelOurs |= isOurs(pod);
       if (!isLabelOurs) {
         failIfOfOthers(pod);
       }
