@@ -30,6 +30,12 @@ public final class PodRoles implements Announcer, AutoCloseable {
   private static final String TERM = ".zonekeeper.dev/term";
 
   private static final String WHY = "zonekeeper.dev/why";
+
+  /**
+   * The version that a change was made to: so each one is a change, also where a term comes twice.
+   */
+  private static final String AFTER = "zonekeeper.dev/after";
+
   private static final String LEADER = "leader";
   private static final String STANDBY = "standby";
 
@@ -342,7 +348,16 @@ public final class PodRoles implements Announcer, AutoCloseable {
 
   private void patch(Json pod, String role, String why, Optional<String> term) throws IOException {
     String known = pod.get("annotations").get(termKey).text();
-    Map<String, String> annotations = Map.of(LEASE, lease, WHY, why, termKey, term.orElse(known));
+    Map<String, String> annotations =
+        Map.of(
+            LEASE,
+            lease,
+            WHY,
+            why,
+            termKey,
+            term.orElse(known),
+            AFTER,
+            pod.get("resourceVersion").text());
     Map<String, ?> metadata =
         Map.of(
             "uid",
