@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.zonekeeper.kubernetes.ApiServer;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(ApiServer.Extension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeclaredInstancesTest {
+  /** Whatever the operator writes meanwhile. */
+  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
   private static final String NAMESPACE = "instances";
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ZONE = Pattern.compile("(?m)^zone \"(.*?)\"");
@@ -247,26 +250,17 @@ class DeclaredInstancesTest {
         .deployments()
         .inNamespace(NAMESPACE)
         .withName("hearing")
-        .editStatus(all ->
-            new DeploymentBuilder(all)
-                .withNewStatus()
-                .withObservedGeneration(1L)
-                .withReplicas(1)
-                .withUpdatedReplicas(1)
-                .endStatus()
-                .build());
+        .subresource("status")
+        .patch(
+            MERGE,
+            "{\"status\": {\"observedGeneration\": 1, \"replicas\": 1, \"updatedReplicas\": 1}}");
     operator
         .client()
         .pods()
         .inNamespace(NAMESPACE)
         .withName("hearing-0")
-        .editStatus(pod ->
-            new PodBuilder(pod)
-                .withNewStatus()
-                .withPhase("Running")
-                .withPodIP("192.0.2.8")
-                .endStatus()
-                .build());
+        .subresource("status")
+        .patch(MERGE, "{\"status\": {\"phase\": \"Running\", \"podIP\": \"192.0.2.8\"}}");
     awaitTold("192.0.2.7:53", "192.0.2.8:10053");
     operator.delete("Bind9Instance", "hearing");
     awaitTold("192.0.2.7:53");
