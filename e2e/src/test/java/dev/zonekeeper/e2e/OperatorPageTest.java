@@ -128,7 +128,9 @@ final class OperatorPageTest {
             END
             kubectl -n $NAMESPACE wait --for=condition=Ready --timeout=2m bind9instance/europe
             RO=$(kubectl -n $NAMESPACE get service europe -o jsonpath='{.spec.clusterIP}')
-            dig +short @$RO www.example.com | grep -x 192.0.2.1
+            # The Service leads to the pod a moment after that is ready; the first answer counts.
+            timeout 60 sh -c "until dig +short +tries=1 @$RO www.example.com >first; do :; done"
+            cat first; grep -qx 192.0.2.1 first
             printf "server $RW\\nzone example.com\\nupdate add far.example.com 60 TXT works\\nsend\\n" | nsupdate -k me.key
             kubectl -n $NAMESPACE apply -f - <<'END'
             apiVersion: zonekeeper.dev/v1alpha1
