@@ -126,11 +126,15 @@ Leave(m) ==
   /\ inSync' = inSync \ {m}
   /\ UNCHANGED <<leader, term, catalog, file, made, acked, removed>>
 
+(* Only a zone that is served has to be held. One that is gone is removed for good when somebody *)
+(* comes without it, so nobody may be in sync then who would serve it again.                     *)
 Join(m) ==
   /\ m \notin inSync /\ catalog[m] = catalog[leader]
-  /\ IF Id = 0 THEN TRUE ELSE file[m][Id] # Absent /\ file[leader][Id] \subseteq file[m][Id]
+  /\ Stage = "served" => file[m][Id] # Absent /\ file[leader][Id] \subseteq file[m][Id]
+  /\ Stage = "gone" => HasCommitted \/ Mistake = "joins beside one that would serve it again"
   /\ inSync' = inSync \cup {m}
-  /\ UNCHANGED <<leader, term, catalog, file, made, acked, removed>>
+  /\ removed' = IF Stage = "gone" /\ HasCommitted THEN removed \cup {Id} ELSE removed
+  /\ UNCHANGED <<leader, term, catalog, file, made, acked>>
 
 (* The new leader's catalog is what it holds; its change is of its own term. *)
 TakeOver(m) ==
@@ -154,6 +158,10 @@ ZonesKeepTheirUpdates ==
 (* Whoever may lead has the zone that clients see. *)
 WhatIsServedIsHeld ==
   Stage = "served" => \A m \in inSync : file[m][Id] # Absent
+
+(* A zone whose end is committed is served by nobody who may lead. *)
+RemovedForGood ==
+  \A m \in inSync : catalog[m].id \in removed => catalog[m].stage = "gone"
 
 (* Nothing of a zone comes back in one that was made again. *)
 NothingOldComesBack ==

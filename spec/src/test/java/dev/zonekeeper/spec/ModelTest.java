@@ -39,6 +39,7 @@ class ModelTest {
     "confirms-early, AckedSafe",
     "deals-epochs-out-at-once, OneLeaderPerTerm",
     "joins-early, AckedSafe",
+    "joins-while-a-zone-goes, ZonesKeepTheirUpdates",
     "joins-with-an-old-copy, AckedSafe",
     "knows-zones-by-name, NothingOldComesBack",
     "known-epoch-in-memory-no-lease, AckedSafe",
