@@ -206,6 +206,65 @@ class PodRolesTest {
   }
 
   @Test
+  void so_does_one_that_found_its_pod_labelled_when_it_began() throws IOException {
+    pods.labelAsLeader("a", 2);
+    pods.labelAsLeader("c", 2);
+    PodRoles a = roles("a");
+    a.leads(2, () -> true);
+    await().until(() -> pods.role("c").equals("standby"));
+
+    pods.removeAnnotations("a");
+    a.follows("its time is over");
+
+    await().until(() -> pods.role("a").equals("standby"));
+  }
+
+  /** Two pods are listed, so each second look comes between the list and the word to c. */
+  @Test
+  void a_dead_leader_whose_pod_changes_after_each_list_loses_the_label() throws IOException {
+    pods.labelAsLeader("c", 2);
+    AtomicInteger looks = new AtomicInteger();
+
+    roles("a")
+        .leads(
+            3,
+            () -> {
+              if (looks.incrementAndGet() % 2 == 0) {
+                pods.label("c", "changed", "n" + looks.get());
+              }
+              return true;
+            });
+
+    await().until(() -> pods.role("a").equals("leader"));
+    assertThat(pods.role("c")).isEqualTo("standby");
+  }
+
+  /** As after the lease was made anew: a says to b's pod what it has said before. */
+  @Test
+  void a_word_that_comes_late_is_refused_also_when_a_term_comes_twice() throws IOException {
+    PodRoles a = roles("a");
+    PodRoles b = roles("b");
+    b.follows("a leads");
+    await().until(() -> pods.role("b").equals("standby"));
+    a.leads(2, () -> true);
+    await().until(() -> pods.role("a").equals("leader"));
+    AtomicInteger looks = new AtomicInteger();
+
+    b.leads(
+        3,
+        () -> {
+          if (looks.incrementAndGet() == 3) {
+            a.leads(2, () -> true);
+            await().until(() -> pods.role("a").equals("leader"));
+          }
+          return looks.get() <= 3;
+        });
+
+    await().until(() -> looks.get() > 3 || pods.leaders() > 1);
+    assertThat(pods.role("b")).isEqualTo("standby");
+  }
+
+  @Test
   void a_label_that_somebody_has_changed_is_put_right() throws IOException {
     PodRoles a = roles("a");
     a.leads(2, () -> true);

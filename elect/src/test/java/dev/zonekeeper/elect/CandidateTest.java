@@ -87,6 +87,20 @@ class CandidateTest {
     assertThat(world.running()).hasSize(1);
   }
 
+  /** Another one has begun that term, and may still work. */
+  @Test
+  void a_leader_that_finds_its_name_in_a_later_term_ends() {
+    World world = new World(1, 1);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+    long later = world.term() + 1;
+
+    world.write(Optional.of(world.lease().withEpoch(later)));
+    world.run(Duration.ZERO, Duration.ofSeconds(10));
+
+    assertThat(world.running()).isEmpty();
+    assertThat(world.term()).isEqualTo(later);
+  }
+
   @Test
   void when_all_is_well_again_one_leads() {
     for (int seed = 0; seed < SEEDS / 4; seed++) {
