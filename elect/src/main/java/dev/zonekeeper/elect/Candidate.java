@@ -143,6 +143,11 @@ public final class Candidate {
       standBy(whyItWaits(now.get().lease()));
       return new Pause(left);
     }
+    Optional<String> late = around.nomination().objectionAfterAsking();
+    if (late.isPresent()) {
+      standBy(late.get());
+      return new Pause(timing.retry());
+    }
     return take(now.get());
   }
 

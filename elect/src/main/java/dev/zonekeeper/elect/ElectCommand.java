@@ -36,6 +36,9 @@ final class ElectCommand {
   /** As long as names of machines and pods may be. */
   private static final int LONGEST_NAME = 253;
 
+  /** In the mode of a folder: only its owner deletes a file. */
+  private static final int STICKY = 1 << 9;
+
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Uptime UPTIME = Uptime.of(Path.of("/proc/uptime"));
 
@@ -208,7 +211,22 @@ final class ElectCommand {
     if (!Files.isDirectory(file.toAbsolutePath().getParent())) {
       throw new Wrong("--lease-file: there is no folder for " + file + "; is its disk mounted?");
     }
-    return new FileLease(file, clock.instant());
+    FileLease lease = new FileLease(file, clock.instant());
+    if (isOfAnotherUserAlone(file.toRealPath())) {
+      throw new Wrong(
+          "--lease-file: "
+              + file
+              + " is another user's, in a folder where users cannot delete each other's files;"
+              + " give it one without the sticky bit");
+    }
+    return lease;
+  }
+
+  /** An old state that stays may pass for the newest to who reads the folder slowly. */
+  private static boolean isOfAnotherUserAlone(Path file) throws IOException {
+    return ((int) Files.getAttribute(file.getParent(), "unix:mode") & STICKY) != 0
+        && !Files.getAttribute(file, "unix:uid")
+            .equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
   }
 
   /** proc_pid_mountinfo(5) has the place of each mount as its fifth word. */

@@ -3,6 +3,7 @@ package dev.zonekeeper.elect;
 import dev.zonekeeper.cluster.lease.LeaseStore;
 import dev.zonekeeper.core.Lease;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -148,6 +149,7 @@ final class FileLease implements LeaseStore {
         }
         return new Conflict(read());
       }
+      forceFolder();
       after.headMap(expected + 1).values().forEach(FileLease::forget);
       latest = expected + 1;
       return new Applied(new Versioned(next, Long.toString(expected + 1)));
@@ -158,10 +160,16 @@ final class FileLease implements LeaseStore {
     }
   }
 
-  /**
-   * What is no state of a lease is somebody else's file, whose name fits by chance. Who may not
-   * delete another one's state leaves it: it does not count any more.
-   */
+  /** Or after a power cut the last term would be given out again. */
+  private void forceFolder() {
+    try (FileChannel folder = FileChannel.open(file.getParent())) {
+      folder.force(true);
+    } catch (IOException notThere) {
+      // Some shared disks do not know of it; their servers write a link before they answer.
+    }
+  }
+
+  /** What is no state of a lease is somebody else's file, whose name fits by chance. */
   private static void forget(Path old) {
     try {
       if (Json.of(text(old)).has("term")) {

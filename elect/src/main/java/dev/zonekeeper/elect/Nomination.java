@@ -10,4 +10,9 @@ public interface Nomination {
 
   /** Why this replica must not lead now; empty if it may. */
   Optional<String> objection();
+
+  /** The same before a term begins: not by what was heard last, which may be long ago. */
+  default Optional<String> objectionAfterAsking() {
+    return objection();
+  }
 }

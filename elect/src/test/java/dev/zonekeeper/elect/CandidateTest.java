@@ -102,6 +102,16 @@ class CandidateTest {
   }
 
   @Test
+  void nobody_begins_by_a_choice_that_is_out_of_date() {
+    World world = new World(1, 1);
+    world.objectUnheard();
+
+    world.run(Duration.ZERO, Duration.ofMinutes(1));
+
+    assertThat(world.running()).isEmpty();
+  }
+
+  @Test
   void when_all_is_well_again_one_leads() {
     for (int seed = 0; seed < SEEDS / 4; seed++) {
       World world = new World(seed, 3);

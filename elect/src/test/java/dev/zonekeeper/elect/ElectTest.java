@@ -212,6 +212,15 @@ class ElectTest {
     assertThat(hidden.waitFor()).isEqualTo(2);
   }
 
+  @Test
+  void nor_where_the_states_of_another_user_could_not_be_deleted() throws Exception {
+    assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
+    Files.setAttribute(Files.createFile(folder.resolve("lease")), "unix:uid", 65_534);
+    Files.setAttribute(folder, "unix:mode", 01777);
+
+    assertThat(start("a").exit(20)).isEqualTo(Optional.of(2));
+  }
+
   /** A shell with job control leaves its loops when that signal stops one of its jobs. */
   @Test
   void a_program_that_is_suspended_for_a_while_goes_on() throws Exception {

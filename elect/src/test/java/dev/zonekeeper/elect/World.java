@@ -28,6 +28,7 @@ final class World {
   private boolean storeAway;
   private boolean peaceful;
   private boolean nextTakerIsDeaf;
+  private Optional<String> unheardObjection = Optional.empty();
 
   /** What went wrong: two programs at a time. */
   private Optional<String> wrong = Optional.empty();
@@ -73,6 +74,11 @@ final class World {
   /** What the next one to take the lease writes arrives, and no answer ever does. */
   void deafenTheNextTaker() {
     nextTakerIsDeaf = true;
+  }
+
+  /** Nobody may lead, and only who asks learns of that. */
+  void objectUnheard() {
+    unheardObjection = Optional.of("nobody is named");
   }
 
   /** Nothing that it writes arrives any more. */
@@ -278,6 +284,11 @@ final class World {
     @Override
     public Optional<String> objection() {
       return objection;
+    }
+
+    @Override
+    public Optional<String> objectionAfterAsking() {
+      return objection.or(() -> unheardObjection);
     }
 
     // The lease, as this one reaches it.

@@ -3,6 +3,7 @@ package dev.zonekeeper.elect.kubernetes;
 import dev.zonekeeper.elect.Json;
 import dev.zonekeeper.elect.Log;
 import dev.zonekeeper.elect.Nomination;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -48,7 +49,19 @@ public final class ByHand implements Nomination, AutoCloseable {
     if (!watched.isKnown()) {
       return Optional.of("configmap " + configMap + " has not been read yet");
     }
-    Optional<Json> object = watched.latest();
+    return objection(watched.latest());
+  }
+
+  @Override
+  public Optional<String> objectionAfterAsking() {
+    try {
+      return objection(watched.read());
+    } catch (IOException e) {
+      return Optional.of("configmap " + configMap + " cannot be read: " + e.getMessage());
+    }
+  }
+
+  private Optional<String> objection(Optional<Json> object) {
     if (object.isEmpty()) {
       return Optional.of("there is no configmap " + configMap + " to say who leads");
     }

@@ -109,9 +109,22 @@ final class Watched implements Closeable {
     }
   }
 
+  /** As it is now, whatever the watch has heard. */
+  Optional<Json> read() throws IOException {
+    return objectIn(list());
+  }
+
+  private Json list() throws IOException {
+    return api.list(collection + "?" + selector);
+  }
+
+  private static Optional<Json> objectIn(Json list) {
+    return list.get("items").items().stream().findFirst();
+  }
+
   private void watch() throws IOException {
-    Json list = api.list(collection + "?" + selector);
-    take(list.get("items").items().stream().findFirst());
+    Json list = list();
+    take(objectIn(list));
     String from = list.get("metadata").get("resourceVersion").text();
     String query =
         "?watch=true&timeoutSeconds=%d&resourceVersion=%s&%s"

@@ -91,6 +91,7 @@ class ByHandTest {
       await().atMost(TWO_LEASES).until(() -> byHand.objection().orElse("").endsWith("names web-0"));
 
       chosen = "web-1";
+      assertThat(byHand.objectionAfterAsking()).as("who asks knows it at once").isEmpty();
       await().atMost(TWO_LEASES).until(() -> byHand.objection().isEmpty());
     }
   }
