@@ -4,6 +4,8 @@ import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
 import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.DeletedRecords;
+import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Peek;
@@ -41,11 +43,16 @@ public final class Batches implements Updates {
   /** Half of what a zone's updates may be at a time: the others are for those with a key. */
   private static final int STRANGERS = 500;
 
+  /** Beside the zone's queue it could meet a record that came after named had looked. */
+  private static final ExtendedError DELETION_NEEDS_A_KEY =
+      new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
+
   private final Exchanger named;
   private final Exchanger strangers;
   private final Commits commits;
   private final LargeChanges largeChanges;
   private final Judge judge;
+  private final Replies replies;
   private final Supplier<KeyRing> keys;
   private final Clock clock;
   private final Semaphore places = new Semaphore(AT_NAMED, true);
@@ -83,7 +90,8 @@ public final class Batches implements Updates {
     this.named = named;
     this.strangers = strangers;
     this.commits = commits;
-    this.largeChanges = new LargeChanges(zones, hasRights, new Replies(keys, clock), onTooLarge);
+    this.replies = new Replies(keys, clock);
+    this.largeChanges = new LargeChanges(zones, hasRights, replies, onTooLarge);
     this.judge =
         new Judge(
             this::toNamed,
@@ -124,7 +132,10 @@ public final class Batches implements Updates {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
-    Optional<byte[]> refusal = largeChanges.refusalOfStranger(message);
+    Optional<byte[]> refusal =
+        DeletedRecords.areJudgedByWhatIsThere(message)
+            ? replies.toStranger(message, DELETION_NEEDS_A_KEY)
+            : largeChanges.refusalOfStranger(message);
     if (refusal.isPresent()) {
       return refusal.get();
     }

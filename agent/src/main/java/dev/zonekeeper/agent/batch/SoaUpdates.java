@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.SoaUpdate;
@@ -40,12 +41,13 @@ final class SoaUpdates {
       throw new NotSentException(e.getMessage(), e);
     }
     // Of a zone that it does not serve named says so; else it passes over that serial.
-    SoaUpdate ours = SoaUpdate.of(update, before.map(SoaUpdates::next).orElse(0L), clock);
+    long serial = before.map(SoaUpdates::next).orElse(0L);
+    SoaUpdate ours = SoaUpdate.of(update, serial, clock);
     byte[] answer = named.exchange(ours.message(), timeout);
     try {
       byte[] toClient = ours.answer(answer); // first: it has to be named's, for the client's key
       if (JoinedUpdate.isApplied(answer)) {
-        seeToIt(ours.record());
+        seeToIt(ours.record(), new ZoneSerial(serial));
       }
       return toClient;
     } catch (IOException e) {
@@ -53,12 +55,15 @@ final class SoaUpdates {
     }
   }
 
-  /** named passes over a record whose serial is not later than its own, and says nothing of it. */
-  private void seeToIt(SOARecord wanted) throws IOException, InterruptedException {
+  /**
+   * named passes over a record whose serial is not later than its own, and says nothing of it. So
+   * it does if the key's rule allows no more, and then the serial has not gone by.
+   */
+  private void seeToIt(SOARecord wanted, ZoneSerial sent) throws IOException, InterruptedException {
     for (int i = 0; i < TRIES; i++) {
       SOARecord now =
           zones.soa(wanted.getName()).orElseThrow(() -> new IOException("the zone is gone"));
-      if (SoaUpdate.sayTheSame(now, wanted)) {
+      if (SoaUpdate.sayTheSame(now, wanted) || !new ZoneSerial(now.getSerial()).isAfter(sent)) {
         return;
       }
       zones.replaceSoa(wanted, next(now));

@@ -443,6 +443,12 @@ public final class CommitDesk implements Commits {
   }
 
   @Override
+  public String idOf(Name zone) {
+    ZoneCommitter committer = zones.get(zone);
+    return committer == null ? "" : committer.id();
+  }
+
+  @Override
   public void awaitMembers(Name zone) throws NotCommittedException, InterruptedException {
     ZoneCommitter committer = zones.get(zone);
     if (committer != null) {

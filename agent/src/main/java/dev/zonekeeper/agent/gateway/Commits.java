@@ -44,6 +44,9 @@ public interface Commits {
   /** Whether nobody may change the zone: it was signed elsewhere. Known at each member. */
   boolean isStatic(Name zone);
 
+  /** Which zone of that name there is: one that is made again has another id. Empty for none. */
+  String idOf(Name zone);
+
   /**
    * Blocks while too few members answer for an update of the zone to be committed, or very many
    * wait for that. To be called before an update takes a place that those of other zones may want.

@@ -12,6 +12,7 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
+import dev.zonekeeper.dns.net.ServerLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,6 +69,16 @@ public final class Gateway {
   private static final int MOST_WAITING_OF_A_KEY = 16;
   private static final long MOST_WAITING_BYTES = 32 << 20;
 
+  /**
+   * Of one key's long updates that are under way, and twice as many of all: the server has four
+   * times as many for all messages, and closes connections when they are taken, those of members
+   * too.
+   */
+  private static final int MOST_OCTETS_OF_A_KEY = ServerLimits.DEFAULT.inFlightBytes() / 4;
+
+  /** An update with no more is not long: their number bounds what those take. */
+  private static final int FEW_OCTETS = 512;
+
   /** What is not fragmented on its way; named's max-udp-size has the same default. */
   private static final int MAX_UDP_ANSWER = 1232;
 
@@ -122,6 +133,11 @@ public final class Gateway {
   private final Shares<Optional<Name>> largeUpdatesOfStrangers =
       new Shares<>(
           MOST_NAMES_OF_STRANGERS, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
+
+  /** Nobody waits here: he would take the same memory. */
+  private final Shares<Optional<Name>> longUpdates =
+      new Shares<>(MOST_OCTETS_OF_A_KEY, 2 * MOST_OCTETS_OF_A_KEY, 0, 0, 0);
+
   private final Duration patience;
 
   /**
@@ -272,20 +288,35 @@ public final class Gateway {
       return;
     }
     long arrived = nanoTime.getAsLong();
-    int names = UpdatedNames.atMost(message);
     Optional<Answer> answer =
-        names > FEW_NAMES
-            ? large(names, message, update, exchange, origin)
-            : onlyOnce(message, update, exchange, origin);
+        message.length > FEW_OCTETS
+            ? withinOctets(message, update, exchange, origin)
+            : withinNames(message, update, exchange, origin);
     if (answer.isPresent()) {
       send(message, update, answer.get(), exchange, origin);
       counters.updateTook(nanoTime.getAsLong() - arrived);
     }
   }
 
-  private Optional<Answer> large(
-      int names, byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
+  private Optional<Answer> withinOctets(
+      byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
       throws InterruptedException {
+    Optional<Name> key = keyOf(message, update);
+    try (var _ = longUpdates.enter(key, message.length, message.length, Duration.ZERO)) {
+      return withinNames(message, update, exchange, origin);
+    } catch (Admission.QueueFullException e) {
+      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(longUpdates.greediest(key)));
+      return Optional.of(Answer.notTaken("too many octets of updates are under way"));
+    }
+  }
+
+  private Optional<Answer> withinNames(
+      byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
+      throws InterruptedException {
+    int names = UpdatedNames.atMost(message);
+    if (names <= FEW_NAMES) {
+      return onlyOnce(message, update, exchange, origin);
+    }
     Optional<Name> key = keyOf(message, update);
     Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
     try (var _ = room.enter(key, names, message.length, patience)) {
@@ -319,7 +350,8 @@ public final class Gateway {
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
-    return switch (retransmissions.arrived(key.get(), update.tsigKey(), names, leader)) {
+    String zone = leader instanceof Leadership.Here ? commits.idOf(update.name()) : "";
+    return switch (retransmissions.arrived(key.get(), zone, update.tsigKey(), names, leader)) {
       case Retransmissions.First first -> {
         try {
           Answer answer = updates.take(message, update, origin, first::asks);

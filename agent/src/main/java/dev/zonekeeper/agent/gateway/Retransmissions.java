@@ -23,7 +23,7 @@ import org.xbill.DNS.Name;
  * <p>An answer holds until another update has changed one of its names: then it might be false. Nor
  * is the update applied once more: these bytes may be a copy that was late, and undo what has come
  * since. Only the leader sees all updates, so it is asked again. When another one leads than gave
- * the answer, nobody knows whether it still holds.
+ * the answer, nobody knows whether it still holds; nor does it in a zone that was made again.
  */
 final class Retransmissions {
 
@@ -100,6 +100,9 @@ final class Retransmissions {
 
     private final Key key;
 
+    /** The id of its zone. */
+    private final String zone;
+
     /** Who has signed it, if it is signed at all. */
     private Optional<Name> signer;
 
@@ -127,8 +130,10 @@ final class Retransmissions {
 
     private boolean isForgotten;
 
-    private First(Key key, Optional<Name> signer, long[] names, Leadership.View leader) {
+    private First(
+        Key key, String zone, Optional<Name> signer, long[] names, Leadership.View leader) {
       this.key = key;
+      this.zone = zone;
       this.signer = signer;
       this.names = names;
       this.leader = leader;
@@ -268,16 +273,17 @@ final class Retransmissions {
   /**
    * A message came in.
    *
+   * @param zone which zone of its name there is now, by {@link Commits#idOf}
    * @param signer the key that it says it is signed with
    * @param names the digests of those that it asks about or changes
    * @param leader who leads now; another member that does remembers the answers to signed messages
    */
   synchronized Arrival arrived(
-      Key key, Optional<Name> signer, long[] names, Leadership.View leader) {
+      Key key, String zone, Optional<Name> signer, long[] names, Leadership.View leader) {
     dropOld();
     First known = byKey.get(key);
     if (known != null && known.isDone) {
-      if (!known.leader.equals(leader) || isOutdated(known)) {
+      if (!known.leader.equals(leader) || !known.zone.equals(zone) || isOutdated(known)) {
         return new Outdated();
       }
     }
@@ -285,7 +291,7 @@ final class Retransmissions {
     if (known != null && !(knowsBetter && known.isDone)) {
       return known.again();
     }
-    First first = new First(key, signer, names, leader);
+    First first = new First(key, zone, signer, names, leader);
     if (known != null) {
       first.before = known;
       known.before = null;

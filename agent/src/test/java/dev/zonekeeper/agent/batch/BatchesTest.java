@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -35,6 +37,7 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 @SuppressWarnings("FutureReturnValueIgnored") // of clients that only have to be there
@@ -117,6 +120,14 @@ class BatchesTest {
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
   }
 
+  /** As under the rule "zonesub ANY(1)". */
+  @Test
+  void an_soa_record_that_named_has_passed_over_for_another_reason_is_not_set() throws Exception {
+    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
+
+    assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns1", 65_540));
+  }
+
   /** BADVERS has the four bits of NOERROR, and named says it before it asks for any rights. */
   @Test
   void an_soa_record_that_named_has_not_looked_at_is_not_set() throws Exception {
@@ -144,6 +155,19 @@ class BatchesTest {
     byte[] update = early.toWire(65_535);
 
     assertThat(read(batches.commit(update, LONG, UNSEEN)).getRcode()).isEqualTo(Rcode.NOTAUTH);
+    assertThat(sent).isEmpty();
+  }
+
+  /** named would ask for no right while there is nothing, and delete what has come since. */
+  @ParameterizedTest
+  @ValueSource(ints = {Type.ANY, Type.PTR, Type.SRV})
+  void who_has_no_key_does_not_reach_named_with_a_deletion_of_whatever_is_there(int type)
+      throws Exception {
+    Update unsigned = new Update(NamedFixture.ZONE);
+    unsigned.delete(Updates.name("a"), type);
+
+    assertThat(read(batches.commit(unsigned.toWire(), LONG, UNSEEN)).getRcode())
+        .isEqualTo(Rcode.REFUSED);
     assertThat(sent).isEmpty();
   }
 
@@ -459,7 +483,7 @@ class BatchesTest {
 
     for (int i = 0; i < 600; i++) {
       Update update = new Update(NamedFixture.ZONE);
-      update.delete(Updates.name("h" + i));
+      update.delete(Updates.name("h" + i), Type.TXT);
       start(update.toWire());
     }
 

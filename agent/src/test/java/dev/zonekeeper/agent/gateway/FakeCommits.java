@@ -59,6 +59,11 @@ public final class FakeCommits implements Commits {
     return staticZone.filter(zone::equals).isPresent();
   }
 
+  @Override
+  public String idOf(Name zone) {
+    return "1";
+  }
+
   public synchronized int waiting() {
     return waiting;
   }

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.dns.net.ServerLimits;
 import io.micrometer.core.instrument.Timer;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NULLRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -300,6 +302,37 @@ class GatewayUpdateTest {
 
     assertThat(rcode(scene.tcp(leader).ask(other))).isEqualTo(Rcode.NOERROR);
     otherIsAnswered.countDown();
+  }
+
+  /** When the server has no room left it closes connections, also that of a standby. */
+  @Test
+  void longUpdatesOfOneKeyDoNotTakeAllTheMemoryOfTheServer() throws Exception {
+    Member leader = scene.leader(patient());
+    CountDownLatch otherIsAnswered = new CountDownLatch(1);
+    leader.named.does((message, exchange) -> {
+      if (message.length > 10_000) {
+        otherIsAnswered.await();
+      }
+      exchange.answer(noError(message));
+    });
+    int beyondItsShare = ServerLimits.DEFAULT.inFlightBytes() / 4 / 60_000 + 1;
+    for (int id = 1; id <= beyondItsShare; id++) {
+      scene.tcp(leader).send(signed(withOctets(update(id), 60_000)));
+    }
+    await().until(() -> leader.count("zonekeeper_limits_reached", "limit", "octets") > 0);
+
+    byte[] other = signed(withOctets(update(0), 5_000), OTHER_KEY);
+
+    // It may wait behind the others, which hold all places at named.
+    Client client = scene.tcp(leader);
+    client.send(other);
+    otherIsAnswered.countDown();
+    assertThat(rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+  }
+
+  private static Message withOctets(Message update, int more) {
+    update.addRecord(new NULLRecord(Wire.ZONE, DClass.IN, 60, new byte[more]), Section.UPDATE);
+    return update;
   }
 
   private static Message withRecords(Message update, int more) {

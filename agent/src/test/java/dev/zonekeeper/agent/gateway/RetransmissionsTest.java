@@ -21,6 +21,7 @@ import org.xbill.DNS.Update;
 
 class RetransmissionsTest {
 
+  private static final String ZONE = "1";
   private static final byte[] MESSAGE = {1, 2, 3};
   private static final Name WWW = Name.fromConstantString("www.example.com.");
   private static final Name FTP = Name.fromConstantString("ftp.example.com.");
@@ -166,15 +167,15 @@ class RetransmissionsTest {
     first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
     first(OTHER, FTP).answered(DONE, digests(Set.of(FTP)));
     Retransmissions.Key large = new Retransmissions.Key(3, 0);
-    ((First) retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
+    ((First) retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
         .answered(DONE, digests(many));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
     assertThat(arrives(OTHER, FTP)).isInstanceOf(Again.class);
-    assertThat(retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
+    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
         .isInstanceOf(Again.class);
     first(new Retransmissions.Key(4, 0), FTP).answered(DONE, digests(Set.of(FTP)));
-    assertThat(retransmissions.arrived(large, Optional.empty(), digests(many), SELF))
+    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
         .isInstanceOf(Outdated.class);
   }
 
@@ -190,7 +191,7 @@ class RetransmissionsTest {
               .mapToObj(n -> Name.fromConstantString("n" + n + update))
               .collect(Collectors.toSet());
       Retransmissions.Key key = new Retransmissions.Key(10 + i, 0);
-      ((First) retransmissions.arrived(key, greedy, digests(names), SELF))
+      ((First) retransmissions.arrived(key, ZONE, greedy, digests(names), SELF))
           .answered(small, digests(Set.of()));
     }
 
@@ -212,8 +213,16 @@ class RetransmissionsTest {
     assertThat(arrives(leader)).isInstanceOf(First.class);
   }
 
+  @Test
+  void an_answer_does_not_hold_in_a_zone_that_was_made_again() {
+    ((First) arrives(SELF)).answered(DONE, digests(Set.of(WWW)));
+
+    assertThat(retransmissions.arrived(ADDED, "2", Optional.of(FTP), digests(Set.of(WWW)), SELF))
+        .isInstanceOf(Outdated.class);
+  }
+
   private Retransmissions.Arrival arrives(Leadership.View leader) {
-    return retransmissions.arrived(ADDED, Optional.of(FTP), digests(Set.of(WWW)), leader);
+    return retransmissions.arrived(ADDED, ZONE, Optional.of(FTP), digests(Set.of(WWW)), leader);
   }
 
   private First first(Retransmissions.Key key, Name name) {
@@ -221,19 +230,19 @@ class RetransmissionsTest {
   }
 
   private Retransmissions.Arrival arrives(Retransmissions.Key key, Name name) {
-    return retransmissions.arrived(key, Optional.empty(), digests(Set.of(name)), SELF);
+    return retransmissions.arrived(key, ZONE, Optional.empty(), digests(Set.of(name)), SELF);
   }
 
   private First first(int number) {
     return (First)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), Optional.empty(), digests(Set.of()), SELF);
+            new Retransmissions.Key(number, 0), ZONE, Optional.empty(), digests(Set.of()), SELF);
   }
 
   private Again again(int number) {
     return (Again)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), Optional.empty(), digests(Set.of()), SELF);
+            new Retransmissions.Key(number, 0), ZONE, Optional.empty(), digests(Set.of()), SELF);
   }
 
   private static long[] digests(Set<Name> names) {
