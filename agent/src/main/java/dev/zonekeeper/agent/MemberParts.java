@@ -103,9 +103,8 @@ final class MemberParts implements AutoCloseable {
             this::sender,
             new Whereabouts(
                     surroundings.cluster()::current,
-                    surroundings.cluster().isSureOfAddresses(),
                     settings.everywhere(MemberSettings::peer),
-                    settings.run().resolve("peers"))
+                    surroundings.cluster().earlierAddresses())
                 ::of);
     this.roleFile = new RoleFile(settings.run());
   }

@@ -101,7 +101,7 @@ final class MemberZones {
     } else if (!had && wishes().names().stream().anyMatch(z -> parts.files().idOf(z).isPresent())) {
       serveWishes();
     }
-    follow.follower().hasBegun();
+    follow.follower().hasBegun(catalog.orElse(Catalog.EMPTY).in(Stage.GONE).ids());
     return !had || catalog.isPresent();
   }
 
@@ -267,6 +267,9 @@ final class MemberZones {
   synchronized Map<Name, Lacking> lead(Set<MemberId> inSync, Set<Name> damaged)
       throws IOException, BadConfiguration, InterruptedException {
     look();
+    if (!damaged.containsAll(follow.follower().damaged())) {
+      throw new IOException("named has yet to pull the changes of a zone that has just come back");
+    }
     if (catalog.isEmpty()) {
       catalog = Optional.of(firstCatalog());
     }
@@ -451,6 +454,7 @@ final class MemberZones {
     catalog = Optional.of(next);
     Catalog visible =
         Catalog.of(next.zones().values().stream().filter(z -> served.contains(z.stage())).toList());
+    follow.follower().catalogHas(next.ids());
     Set<Name> missing = put(visible);
     Map<Name, String> all = new HashMap<>(next.ids());
     all.put(ZoneSpec.CATALOG, ZoneSpec.FIRST);

@@ -30,6 +30,13 @@ record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneS
     return zones.isEmpty() && file.keys().isEmpty();
   }
 
+  /** Of all zones together: grants, and keys that may transfer. */
+  long numberOfRights() {
+    return rights.values().stream()
+        .mapToLong(z -> z.grants().size() + z.transferKeys().size())
+        .sum();
+  }
+
   /** Whether it asks for this very zone, and not for another one of its name. */
   boolean isFor(ZoneSpec zone) {
     ClusterFile.Zone asked = zones.get(zone.zone());

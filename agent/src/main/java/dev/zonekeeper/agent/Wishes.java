@@ -8,6 +8,7 @@ import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.ZoneMemory;
 import dev.zonekeeper.cluster.status.ClusterFileStatus;
 import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,6 +222,13 @@ final class Wishes {
             .filter(wish::isFor)
             .map(zone -> zone.zone().toString(true))
             .collect(Collectors.toSet());
+    long most = ZoneMemory.mostRights(Runtime.getRuntime().maxMemory());
+    if (wish.numberOfRights() > most) {
+      catalog.become(now, now.with(fewerRights(now, wish, _ -> true)));
+      throw new NotMeant(
+          "the cluster file asks for %d rights of keys in zones, and %s has memory for %d; a key that may transfer counts for each zone"
+              .formatted(wish.numberOfRights(), parts.name(), most));
+    }
     now = catalog.become(now, now.with(otherRights(now, wish)));
     areMoreToMake = new NewZones(parts, named, desk, catalog, asked, refused).makeSome(now, wish);
     return verdict;
@@ -269,18 +278,25 @@ final class Wishes {
       }
     }
     List<CatalogZone> next = new ArrayList<>(refused.takenByNamed(now, changed, wish));
-    for (CatalogZone zone : wished) {
-      if (refused.contains(zone.name())) {
-        ZoneSpec less = zone.spec().withoutRightsThatEnd(wish.rights().get(zone.name()));
-        if (!less.hasRightsOf(zone.spec())) {
-          next.add(zone.with(less));
-        }
-      }
-    }
+    next.addAll(fewerRights(now, wish, refused::contains));
     if (!next.isEmpty()) {
       LOG.info("changing the rights in {} zone(s)", next.size());
     }
     return next;
+  }
+
+  /** Those of these zones in which rights end, without them. */
+  private static List<CatalogZone> fewerRights(Catalog now, Wish wish, Predicate<Name> these) {
+    List<CatalogZone> fewer = new ArrayList<>();
+    for (CatalogZone zone : now.zones().values()) {
+      if (wish.isFor(zone.spec()) && these.test(zone.name())) {
+        ZoneSpec less = zone.spec().withoutRightsThatEnd(wish.rights().get(zone.name()));
+        if (!less.hasRightsOf(zone.spec())) {
+          fewer.add(zone.with(less));
+        }
+      }
+    }
+    return fewer;
   }
 
   private static List<Name> some(Set<Name> zones) {

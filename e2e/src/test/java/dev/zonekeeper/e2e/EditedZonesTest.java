@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.lease.FileLeaseStore;
+import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,32 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     await()
         .atMost(LocalCluster.HEALING)
         .until(() -> write(leaderAddress(), "again").equals("NOERROR"));
+  }
+
+  /** Each is a record of the catalog, and agents would run out of memory at the next takeover. */
+  @Test
+  void more_rights_than_agents_have_memory_for_are_refused() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    for (int i = 0; i < 200; i++) {
+      TsigKey.generate("many-" + i, new SecureRandom()).write(folder.resolve("many-" + i));
+    }
+    LocalCluster.edit(
+        file,
+        whole -> {
+          for (int i = 0; i < 200; i++) {
+            ObjectNode one = whole.withArray("keys").addObject().put("name", "many-" + i);
+            one.put("file", folder.resolve("many-" + i).toString()).put("transfer", true);
+          }
+          for (int i = 0; i < 300; i++) {
+            whole.withArray("zones").addObject().put("name", i + "." + zone);
+          }
+        });
+    try {
+      awaitWords("rights of keys in zones");
+    } finally {
+      Files.writeString(file, before);
+    }
   }
 
   /** As an older copy of the file would, or one list in the place of another. */

@@ -4,9 +4,11 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ClusterSource;
 import dev.zonekeeper.cluster.config.ConfigException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -67,8 +69,8 @@ final class KubernetesCluster implements ClusterSource {
   }
 
   @Override
-  public boolean isSureOfAddresses() {
-    return true; // they are those of the pods
+  public Optional<Path> earlierAddresses() {
+    return Optional.empty(); // they are those of the pods
   }
 
   /** Peers are asked where they are now from this moment on; the rest hears of it in its turn. */

@@ -49,6 +49,9 @@ public final class Follower {
   /** What was in the log when this member began, of zones that it does not have yet. */
   private final Map<Name, List<ChangeLog.Entry>> found = new HashMap<>();
 
+  /** The zones, with their ids, for which that is kept after it has begun. */
+  private final Map<Name, String> going = new HashMap<>();
+
   private boolean begun;
   private volatile Set<Name> beingMade = Set.of();
 
@@ -119,11 +122,35 @@ public final class Follower {
     beingMade = Set.copyOf(names);
   }
 
-  /** All zones that this member had when it began are there: what else was in the log is over. */
-  public synchronized void hasBegun() {
+  /**
+   * All zones that this member had when it began are there: what else was in the log is over.
+   *
+   * @param gone but for these, with their ids, which its catalog has as gone. That may never be
+   *     committed, and the next leader serve them
+   */
+  public synchronized void hasBegun(Map<Name, String> gone) {
     begun = true;
-    found.values().forEach(entries -> entries.forEach(log.orElseThrow()::remove));
-    found.clear();
+    going.putAll(gone);
+    dropFound();
+  }
+
+  /**
+   * To be told before {@link #zones}.
+   *
+   * @param known the id of each zone in the catalog, be it gone or not
+   */
+  public synchronized void catalogHas(Map<Name, String> known) {
+    if (going.entrySet().retainAll(known.entrySet())) {
+      dropFound();
+    }
+  }
+
+  private void dropFound() {
+    for (Name zone : List.copyOf(found.keySet())) {
+      if (!going.containsKey(zone)) {
+        found.remove(zone).forEach(log.orElseThrow()::remove);
+      }
+    }
   }
 
   /** What is in the log of the catalog would not be seen: named is asked which zones there are. */

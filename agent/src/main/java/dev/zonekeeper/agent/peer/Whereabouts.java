@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Where the other members' peer ports may be. The cluster file says it, but where people write that
  * a member that runs does not move because somebody edits it: so the places that the file named
- * before count, too. Who answers there says who it is. They are kept over a restart: one that the
- * file names no more may lead for as long as it is needed.
+ * before count, too. Who answers there says who it is. They are kept for all that start later: one
+ * that the file names no more may lead for as long as it is needed.
  */
 public final class Whereabouts {
   private static final Logger LOG = LoggerFactory.getLogger(Whereabouts.class);
@@ -31,24 +32,21 @@ public final class Whereabouts {
   private static final int MOST = 3;
 
   private final Supplier<ClusterFile> cluster;
-  private final boolean isSure;
   private final List<InetSocketAddress> own;
   private final Map<String, List<InetSocketAddress>> places = new HashMap<>();
-  private final Path kept;
+  private final Optional<Path> kept;
   private ClusterFile seen;
 
   /**
    * Looks nowhere yet.
    *
-   * @param isSure see {@link ClusterSource#isSureOfAddresses}
    * @param own this member's peer port, at all its addresses
-   * @param kept a file for the last place of each; not used if the source is sure
+   * @param kept see {@link ClusterSource#earlierAddresses}
    */
   public Whereabouts(
-      Supplier<ClusterFile> cluster, boolean isSure, List<InetSocketAddress> own, Path kept) {
+      Supplier<ClusterFile> cluster, List<InetSocketAddress> own, Optional<Path> kept) {
     this.kept = kept;
     this.cluster = cluster;
-    this.isSure = isSure;
     this.own = List.copyOf(own);
   }
 
@@ -62,17 +60,15 @@ public final class Whereabouts {
     if (now != seen) {
       seen = now;
       now.members().forEach(this::see);
-      if (!isSure) {
-        keep();
-      }
+      kept.ifPresent(this::keep);
     }
     return places.getOrDefault(member, List.of());
   }
 
   /** Adds those of before that no file has named since, and writes all down. */
-  private void keep() {
+  private void keep(Path file) {
     try {
-      String before = Files.exists(kept) ? Files.readString(kept) : "";
+      String before = Files.exists(file) ? Files.readString(file) : "";
       for (String[] line : before.lines().map(line -> line.split(" ", 2)).toList()) {
         places.putIfAbsent(line[0], List.of(Addresses.parse(line[line.length - 1])));
       }
@@ -80,10 +76,10 @@ public final class Whereabouts {
       new TreeMap<>(places)
           .forEach((name, at) -> now.append(name + " " + Addresses.format(at.getFirst()) + "\n"));
       if (!before.contentEquals(now)) {
-        AtomicFile.write(kept, now.toString().getBytes(StandardCharsets.UTF_8), "rw-r--r--");
+        AtomicFile.write(file, now.toString().getBytes(StandardCharsets.UTF_8), "rw-r--r--");
       }
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("{}: where members were is not kept for the next start: {}", kept, e.toString());
+      LOG.warn("{}: where members were is not kept for the next start: {}", file, e.toString());
     }
   }
 
@@ -99,7 +95,7 @@ public final class Whereabouts {
     if (now.equals(before.getFirst())) {
       return before;
     }
-    if (isSure) {
+    if (kept.isEmpty()) {
       return List.of(now);
     }
     LOG.info(

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,7 +69,9 @@ class PeersTest {
         codec,
         () -> new Sender("me", "1"),
         new Whereabouts(
-                () -> file, isSureOfAddresses, List.of(old.address()), folder.resolve("peers"))
+                () -> file,
+                List.of(old.address()),
+                isSureOfAddresses ? Optional.empty() : Optional.of(folder.resolve("peers")))
             ::of);
   }
 

@@ -36,7 +36,7 @@ final class WhereaboutsTest {
     ClusterFile file =
         new ClusterFile(
             "demo", 1, members, List.of(), List.of(), Optional.empty(), AnswerOptions.NONE, 0);
-    return new Whereabouts(() -> file, false, List.of(at(200)), folder.resolve("peers"));
+    return new Whereabouts(() -> file, List.of(at(200)), Optional.of(folder.resolve("peers")));
   }
 
   @Test

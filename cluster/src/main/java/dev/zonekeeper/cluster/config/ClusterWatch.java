@@ -19,6 +19,7 @@ public final class ClusterWatch implements ClusterSource {
 
   private final ConfigWatch<ClusterFile> file;
   private final Duration every;
+  private final Path earlierAddresses;
 
   /**
    * Reads the file.
@@ -35,6 +36,7 @@ public final class ClusterWatch implements ClusterSource {
             cluster -> cluster.keys().stream().map(ClusterFile.Key::file).toList(),
             () -> lastGood(file));
     this.every = every;
+    this.earlierAddresses = file.resolveSibling(file.getFileName() + ".addresses");
   }
 
   /** The last content of this cluster file that an agent could use. */
@@ -68,8 +70,8 @@ public final class ClusterWatch implements ClusterSource {
   }
 
   @Override
-  public boolean isSureOfAddresses() {
-    return false;
+  public Optional<Path> earlierAddresses() {
+    return Optional.of(earlierAddresses);
   }
 
   @Override

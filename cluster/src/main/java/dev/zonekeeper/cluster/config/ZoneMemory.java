@@ -11,6 +11,9 @@ public final class ZoneMemory {
   /** What an agent needs for all else. */
   private static final int WITHOUT_ZONES_MIB = 64;
 
+  /** Each is a record of the catalog. Five times as many were too many. */
+  private static final int RIGHTS_PER_MIB = 500;
+
   private ZoneMemory() {}
 
   /** The heap for an agent that begins with so many zones, in MiB. */
@@ -25,7 +28,19 @@ public final class ZoneMemory {
    *     serial collector keeps free
    */
   public static int mostZones(long maxMemory) {
-    long heapMib = (maxMemory + maxMemory / 16) >> 20;
-    return Math.toIntExact(Math.max(0, heapMib - WITHOUT_ZONES_MIB) * ZONES_PER_MIB);
+    return Math.toIntExact(Math.max(0, heapMibOf(maxMemory) - WITHOUT_ZONES_MIB) * ZONES_PER_MIB);
+  }
+
+  /**
+   * How many grants, and keys that may transfer them, all zones together can have.
+   *
+   * @param maxMemory see {@link #mostZones}
+   */
+  public static long mostRights(long maxMemory) {
+    return heapMibOf(maxMemory) * RIGHTS_PER_MIB;
+  }
+
+  private static long heapMibOf(long maxMemory) {
+    return (maxMemory + maxMemory / 16) >> 20;
   }
 }
