@@ -83,6 +83,11 @@ public record ClusterStatus(
             .isPresent();
   }
 
+  /** Whether no agent runs. One that is there and does not answer may go on at any moment. */
+  boolean isDown() {
+    return members.stream().noneMatch(member -> member.answers() || member.agentPid() != null);
+  }
+
   /** Why no change can be made now, in a sentence; empty when one can. */
   Optional<String> takesNoChanges() {
     if (leader().isEmpty()) {
@@ -238,7 +243,19 @@ public record ClusterStatus(
 
   /** Why nobody does what the cluster file asks for, or not yet, in a sentence. */
   public Optional<String> waitsFor() {
-    return notUsed.or(() -> carriedOut().map(ClusterFileStatus::waitsFor));
+    return notUsed
+        .or(this::holderWithoutPlace)
+        .or(() -> carriedOut().map(ClusterFileStatus::waitsFor));
+  }
+
+  /** It may well lead, and cannot be asked. */
+  private Optional<String> holderWithoutPlace() {
+    return lease
+        .flatMap(Lease::holder)
+        .filter(holder -> leader().isEmpty() && file.member(holder).isEmpty())
+        .map(holder ->
+            holder
+                + " has the lease, and the cluster file names it no more; if it has to stay, put it back");
   }
 
   private Optional<ClusterFileStatus> carriedOut() {
@@ -251,7 +268,7 @@ public record ClusterStatus(
    * @return what it waits for, in a sentence; empty when it has, or when no member is up that could
    */
   public Optional<String> notCarriedOut(ClusterFile wanted) {
-    if (members.stream().noneMatch(MemberStatus::answers)) {
+    if (isDown()) {
       return Optional.empty();
     }
     if (leader().isEmpty()) {

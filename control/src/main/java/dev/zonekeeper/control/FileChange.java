@@ -1,7 +1,6 @@
 package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
-import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.control.OperationFailed.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +78,7 @@ final class FileChange {
 
   private void make(ClusterFile.Edit edit, ClusterFile.Edit undo, Collection<String> zones)
       throws IOException, OperationFailed {
-    if (new StatusReader(place).read().members().stream().anyMatch(MemberStatus::answers)) {
+    if (!new StatusReader(place).read().isDown()) {
       awaitLeader();
     }
     place.edit(edit);

@@ -114,6 +114,19 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  void a_cluster_whose_agents_all_stand_still_is_not_taken_for_one_that_is_down() throws Exception {
+    String before = Files.readString(cluster.dir().resolve("cluster.json"));
+    List<String> all = cluster.awaitWhole().inSync();
+    all.forEach(member -> cluster.kill(member, What.AGENT, Signal.STOP));
+    try {
+      assertThat(cluster.zonekeeper("zone add", zone).expect(2).err()).contains("nobody leads");
+      assertThat(cluster.dir().resolve("cluster.json")).hasContent(before);
+    } finally {
+      all.forEach(member -> cluster.kill(member, What.AGENT, Signal.CONT));
+    }
+  }
+
+  @Test
   void whatever_rule_named_takes_is_taken() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     List<String> rules =
