@@ -99,6 +99,7 @@ class PodRolesTest {
     a.leads(3, () -> true);
     await().until(() -> pods.role("a").equals("leader"));
 
+    await("and it must not lead").until(() -> worker.objection().isPresent());
     worker.close(); // its last word, too
     assertThat(pods.role("worker")).isEqualTo("worker");
     assertThat(looks).hasValue(0);

@@ -291,6 +291,7 @@ public final class Candidate {
 
   private Turn take(Versioned now) {
     Duration sent = around.uptime().now();
+    boolean wasItsOwnUnknown = isOwn(now.lease()) && now.lease().epoch() > ledTerm;
     Lease mine = lease(Optional.of(around.identity()), highestTerm + 1);
     attempts.addLast(mine.renewedAt().truncatedTo(ChronoUnit.MILLIS));
     if (attempts.size() > ATTEMPTS_KEPT) {
@@ -306,11 +307,14 @@ public final class Candidate {
           getsNoAnswers = false;
           term = Optional.of(new Term(around, new Versioned(mine, taken.now().version()), sent));
         }
-        case Conflict faster -> faster.now().ifPresent(this::see);
+        case Conflict faster -> {
+          getsNoAnswers |= wasItsOwnUnknown; // a proxy may send each write twice
+          faster.now().ifPresent(this::see);
+        }
       }
       return Turn.AGAIN_SOON;
     } catch (IOException e) {
-      getsNoAnswers |= isOwn(now.lease()) && now.lease().epoch() > ledTerm;
+      getsNoAnswers |= wasItsOwnUnknown;
       return cannot("the lease is free and cannot be taken: " + Log.why(e));
     }
   }

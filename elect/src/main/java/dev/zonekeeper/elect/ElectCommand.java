@@ -174,6 +174,7 @@ final class ElectCommand {
                   .formatted(label, foreign.get()));
         }
         announcer = roles;
+        nomination = nomination.and(roles);
       }
     }
     keep(store);

@@ -15,4 +15,20 @@ public interface Nomination {
   default Optional<String> objectionAfterAsking() {
     return objection();
   }
+
+  /** Who may lead by this and by the other. */
+  default Nomination and(Nomination other) {
+    Nomination first = this;
+    return new Nomination() {
+      @Override
+      public Optional<String> objection() {
+        return first.objection().or(other::objection);
+      }
+
+      @Override
+      public Optional<String> objectionAfterAsking() {
+        return first.objectionAfterAsking().or(other::objectionAfterAsking);
+      }
+    };
+  }
 }

@@ -183,7 +183,7 @@ final class Term {
       // A renewal came through whose answer did not, or somebody has edited the rest.
       lease = new Versioned(lease.lease(), now.get().version());
       tried = renewed;
-    } else if (nobodys && !later) {
+    } else if (nobodys && !later && isValid()) {
       restore(now);
     } else {
       lost = true;

@@ -3,6 +3,7 @@ package dev.zonekeeper.elect.kubernetes;
 import dev.zonekeeper.elect.Announcer;
 import dev.zonekeeper.elect.Json;
 import dev.zonekeeper.elect.Log;
+import dev.zonekeeper.elect.Nomination;
 import dev.zonekeeper.elect.Timing;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * that look, and a new leader sees to it that every pod of the election changes: what the old one
  * was about to say is refused then.
  */
-public final class PodRoles implements Announcer, AutoCloseable {
+public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private static final String LEASE = "zonekeeper.dev/lease";
 
   /** With the lease's name before it: a pod may take part in several elections. */
@@ -78,6 +79,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
   /** Since when the API server answers again, or this began: its pod may have the label still. */
   private Optional<Long> backSince = Optional.of(System.nanoTime());
 
+  private volatile Optional<String> objection = Optional.empty();
   private volatile boolean closed;
 
   /**
@@ -146,8 +148,9 @@ public final class PodRoles implements Announcer, AutoCloseable {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
       isLabelOurs |= isOurs(pod);
-      if (!isLabelOurs) {
-        failIfOfOthers(pod);
+      objection = isLabelOurs ? Optional.empty() : foreignLabel(pod).map(this::inWords);
+      if (objection.isPresent()) {
+        throw new IOException(objection.get());
       }
       if (wasAway) {
         wasAway = false;
@@ -178,6 +181,7 @@ public final class PodRoles implements Announcer, AutoCloseable {
         }
         return AT_ONCE; // somebody else has changed the pod meanwhile
       }
+      wasAway |= refused.isOutage();
       log.fails("pods cannot be labelled: " + refused.getMessage());
       return timing.retry();
     } catch (IOException e) {
@@ -214,14 +218,18 @@ public final class PodRoles implements Announcer, AutoCloseable {
         .filter(found -> !found.isEmpty() && !isOurs(pod));
   }
 
-  /** A Deployment that selects its pods by the label would make others without end. */
-  private void failIfOfOthers(Json pod) throws IOException {
-    Optional<String> found = foreignLabel(pod);
-    if (found.isPresent()) {
-      throw new IOException(
-          "the pod has %s=%s already, for something else; --label takes another one"
-              .formatted(label, found.get()));
-    }
+  private String inWords(String foreign) {
+    return "the pod has %s=%s already, for something else; --label takes another one"
+        .formatted(label, foreign);
+  }
+
+  /**
+   * A pod that has the label for something else keeps it, or a Deployment that selects by it would
+   * make others without end. No Service would find it as the leader.
+   */
+  @Override
+  public Optional<String> objection() {
+    return objection;
   }
 
   private void follow(Json pod, String why) throws IOException {

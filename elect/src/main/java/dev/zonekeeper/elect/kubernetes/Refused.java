@@ -18,6 +18,11 @@ final class Refused extends IOException {
     return status == 404;
   }
 
+  /** It is the server that is in trouble, or a proxy before it. */
+  boolean isOutage() {
+    return status == 429 || status >= 500;
+  }
+
   /** It is not as the request says any more, or is there already. */
   boolean isConflict() {
     return status == 409;
