@@ -194,6 +194,9 @@ public record ClusterFolder(Path root) implements Place {
   @Override
   public Path keepKey(TsigKey key) throws IOException, OperationFailed {
     Path file = keys().resolve(Zones.fileName(key.name(), ".key"));
+    if (file.equals(clusterKey())) {
+      throw OperationFailed.refused(file + " holds the members' own key; choose another name");
+    }
     try {
       Files.createFile(file);
     } catch (FileAlreadyExistsException taken) {

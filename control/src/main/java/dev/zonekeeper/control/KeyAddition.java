@@ -106,6 +106,9 @@ public final class KeyAddition {
     if (name.isWild()) {
       throw OperationFailed.refused("a key's name cannot begin with *: to BIND it means all keys");
     }
+    if (name.toString().contains("\"")) {
+      throw OperationFailed.refused("a key's name cannot have a quotation mark");
+    }
     if (name.equals(Name.root)) {
       throw OperationFailed.refused(
           "a key cannot have the root's name: BIND's rules for all keys pass it by");

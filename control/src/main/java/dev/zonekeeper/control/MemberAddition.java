@@ -64,26 +64,37 @@ public final class MemberAddition {
     return member.entry();
   }
 
-  /** Until the member answers, all can be undone. */
+  /** If the member does not come up it is gone again, unless the lease names it by then. */
   private void begin(NewMember member) throws IOException, OperationFailed {
     ClusterFolder.MemberFolder home = folder.member(member.name());
     makeFolder(home);
-    boolean isUp = false;
     try {
       member.create(folder);
       folder.edit(cluster -> with(cluster, member.entry()));
       start.start(List.of(home));
       start.awaitAnswers(waiting);
-      isUp = true;
     } catch (OperationFailed failed) {
-      throw OperationFailed.refused(failed.getMessage(), failed);
-    } finally {
-      if (!isUp) {
-        folder.edit(cluster -> MemberRemoval.without(cluster, member.name()));
-        new MemberProcess(home).killBoth();
-        Folders.delete(home.root());
-      }
+      throw isUndone(member.name())
+          ? OperationFailed.refused(failed.getMessage(), failed)
+          : OperationFailed.notDone(
+              "%s. It is a member, and may hold updates: local start %s"
+                  .formatted(failed.getMessage(), member.name()));
+    } catch (IOException | RuntimeException failed) {
+      boolean _ = isUndone(member.name());
+      throw failed;
     }
+  }
+
+  /** It may have come into the in-sync set, and even have led, between two looks at it. */
+  private boolean isUndone(String name) throws IOException, OperationFailed {
+    ClusterFolder.MemberFolder home = folder.member(name);
+    new MemberProcess(home).killBoth();
+    if (MemberRemoval.stillCounts(folder.lease(), name).isPresent()) {
+      return false;
+    }
+    folder.edit(cluster -> MemberRemoval.without(cluster, name));
+    Folders.delete(home.root());
+    return true;
   }
 
   /** Whoever makes the folder makes the member. */

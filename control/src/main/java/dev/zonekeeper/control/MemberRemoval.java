@@ -61,21 +61,27 @@ public final class MemberRemoval {
 
   private void takeOut(ClusterFile.Member member) throws IOException, OperationFailed {
     String name = member.name();
-    if (member.kind() == ClusterFile.Kind.PRIMARY) {
+    // One that the file has made a secondary stays a primary for as long as it is needed.
+    boolean isPrimary =
+        member.kind() == ClusterFile.Kind.PRIMARY
+            || folder.lease().filter(lease -> lease.primaries().contains(name)).isPresent();
+    if (isPrimary) {
       ClusterStatus status = new StatusReader(folder).read();
       checkCanLeave(folder.cluster(), status, name);
       if (status.leader().equals(Optional.of(name))) {
         String next = new Switchover(folder, progress, clock).to(Optional.empty()).leader();
         progress.say(next + " leads now");
       }
+      leave(member);
+    } else {
+      folder.edit(cluster -> without(cluster, name));
     }
-    leave(member);
   }
 
   /** Too few to hold an update would stop all writes. */
   private void checkCanLeave(ClusterFile cluster, ClusterStatus status, String name)
       throws OperationFailed {
-    int left = cluster.primaries().size() - 1;
+    long left = cluster.primaries().stream().filter(other -> !other.name().equals(name)).count();
     if (left == 0) {
       throw OperationFailed.refused(name + " is the last primary member; add another one first");
     }
@@ -110,9 +116,6 @@ public final class MemberRemoval {
   /** Returns when nobody counts on it any more; if that takes too long it stays. */
   private void leave(ClusterFile.Member member) throws IOException, OperationFailed {
     folder.edit(cluster -> without(cluster, member.name()));
-    if (member.kind() == ClusterFile.Kind.SECONDARY) {
-      return;
-    }
     boolean hasLeft = false;
     try {
       new Waiting(progress, clock).until(() -> stillCounts(folder.lease(), member.name()), LEFT);
@@ -126,7 +129,8 @@ public final class MemberRemoval {
     }
   }
 
-  private static Optional<String> stillCounts(Optional<Lease> lease, String name) {
+  /** Why the member may be needed, in a sentence; empty if the lease does not name it. */
+  static Optional<String> stillCounts(Optional<Lease> lease, String name) {
     if (lease.isEmpty()) {
       return Optional.of("there is no lease now");
     }
