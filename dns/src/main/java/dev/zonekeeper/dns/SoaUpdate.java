@@ -64,7 +64,8 @@ public final class SoaUpdate {
   }
 
   /**
-   * Whether an UPDATE can be read so far that each SOA record in it can get a serial of ours.
+   * Whether an UPDATE can be read so far that its SOA record can get a serial of ours. Not if it
+   * adds a second: that one's owner may point into the serial of the first.
    *
    * @param message that {@link Peek} found readable
    */
@@ -73,13 +74,15 @@ public final class SoaUpdate {
     if (content.isEmpty()) {
       return false;
     }
+    int added = 0;
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       if (isOf(cursor, content.get().zone()) && !hasWholeData(cursor, message)) {
         return false;
       }
+      added += isAdded(cursor) ? 1 : 0;
     }
-    return true;
+    return added <= 1;
   }
 
   /**
@@ -104,10 +107,13 @@ public final class SoaUpdate {
   }
 
   private static boolean isOf(RecordCursor record, Name zone) {
+    return isAdded(record) && zone.equals(record.owner());
+  }
+
+  private static boolean isAdded(RecordCursor record) {
     return record.section() == RecordCursor.AUTHORITY
         && record.type() == Type.SOA
-        && record.dclass() == DClass.IN
-        && zone.equals(record.owner());
+        && record.dclass() == DClass.IN;
   }
 
   private static boolean hasWholeData(RecordCursor record, byte[] message) {
@@ -161,6 +167,9 @@ public final class SoaUpdate {
    */
   public byte[] answer(byte[] answer) throws BadPeerMessage {
     TsigRr tsig = TsigRr.of(answer).orElse(null);
+    if (tsig == null && !JoinedUpdate.isApplied(answer)) {
+      return answer; // named does not sign what it says before it has read to the signature
+    }
     if (tsig == null || answers.verify(answer, tsig) != TsigError.NONE) {
       throw new BadPeerMessage("an answer to an update of the SOA record is not named's");
     }

@@ -2,10 +2,14 @@ package dev.zonekeeper.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Update;
 
 class SoaUpdateTest {
@@ -40,6 +44,16 @@ class SoaUpdateTest {
   void nor_can_one_in_a_message_that_goes_on_behind_its_end() {
     byte[] longer = Arrays.copyOf(update, update.length + 1);
     assertThat(SoaUpdate.isPossible(longer)).isFalse();
+  }
+
+  /** Its owner could point into the serial of the first, and be the zone's only with ours. */
+  @Test
+  void nor_can_a_second() throws IOException {
+    Message two = new Message(update);
+    Name other = Name.fromConstantString("other.");
+    two.addRecord(new SOARecord(other, DClass.IN, 60, other, other, 7, 1, 1, 1, 1), Section.UPDATE);
+
+    assertThat(SoaUpdate.isPossible(two.toWire())).isFalse();
   }
 
   @Test

@@ -89,7 +89,7 @@ public final class Gateway {
 
   /** It cannot get another serial then. */
   private static final String SOA_UNREADABLE =
-      "the message gives the zone an SOA record, and cannot be read to its end";
+      "the message gives the zone an SOA record, and has a second, or cannot be read to its end";
 
   private static final Answer OUTDATED =
       Answer.notTaken(
@@ -112,6 +112,17 @@ public final class Gateway {
   private static final String NOT_TRANSFERABLE =
       "it has a record of more than %d octets, which other servers could not be sent"
           .formatted(MOST_DATA);
+
+  /**
+   * Of a list in a record, in octets. named makes text of all that goes into its journal, or comes
+   * out of it, in a time that grows with the square of the length: seconds for one full bitmap, at
+   * each member, and again at each takeover.
+   */
+  private static final int LONGEST_LIST = 512;
+
+  private static final String TOO_SLOW =
+      "it has a CSYNC, WKS, APL, NXT, NSEC or NSEC3 record of more than %d octets, and others would wait"
+          .formatted(LONGEST_LIST);
 
   private static final String FULL =
       "the zone takes too much of the cluster's memory or disk: for now records can only be deleted";
@@ -278,6 +289,10 @@ public final class Gateway {
     int largest = AddedRecords.largest(message);
     if (largest > MOST_DATA) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, NOT_TRANSFERABLE);
+      return;
+    }
+    if (largest > LONGEST_LIST && AddedRecords.largestList(message) > LONGEST_LIST) {
+      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, TOO_SLOW);
       return;
     }
     if (largest >= 0

@@ -304,6 +304,17 @@ class GatewayUpdateTest {
     otherIsAnswered.countDown();
   }
 
+  /** A CSYNC record with thousands of types: each named would work on it for seconds. */
+  @Test
+  void aRecordWithAVeryLongListIsRefused() throws Exception {
+    Member leader = scene.leader(patient());
+    Message update = update(7);
+    update.addRecord(Record.newRecord(Wire.ZONE, 62, DClass.IN, 60, new byte[513]), Section.UPDATE);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
+    assertThat(leader.named.received()).isEmpty();
+  }
+
   /** When the server has no room left it closes connections, also that of a standby. */
   @Test
   void longUpdatesOfOneKeyDoNotTakeAllTheMemoryOfTheServer() throws Exception {
