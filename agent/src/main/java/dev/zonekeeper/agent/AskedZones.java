@@ -91,6 +91,15 @@ final class AskedZones {
                     && !wish.lacksSeedOf(zone.zone())
                     && asked.contains(new Asked(zone.zone(), zone.id())));
     gone.removeAll(stay);
+    // What this member does not replace takes updates meanwhile: so no other may do that later.
+    stay.addAll(
+        names(
+            now,
+            zone ->
+                !wish.isFor(zone)
+                    && !zone.isStatic()
+                    && wish.zones().containsKey(zone.zone())
+                    && !asked.contains(new Asked(zone.zone(), zone.id()))));
     return new Verdict(wish, gone, stay, marks(now, wish, stay));
   }
 

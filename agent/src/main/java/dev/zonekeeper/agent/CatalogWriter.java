@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 
 /**
@@ -58,10 +59,12 @@ final class CatalogWriter {
       sayWhatGoes();
       desk.awaitHeld(ZoneSpec.CATALOG, HELD);
     }
-    Catalog now = zones.read();
+    List<Record> records = zones.records();
+    Catalog now = Catalog.read(records);
     head = zones.readAt();
     desk.awaitCommitted(ZoneSpec.CATALOG, head.getSerial()); // named may have done one more, late
     try {
+      commit(now.repairsOf(records));
       return become(now, now.settled(epoch()));
     } catch (NotCommittedException tooFew) {
       sayWhatGoes();
@@ -79,7 +82,11 @@ final class CatalogWriter {
 
   void commit(Catalog now, Catalog next)
       throws NotCommittedException, IOException, InterruptedException {
-    List<Catalog.Change> changes = now.changesTo(next);
+    commit(now.changesTo(next));
+  }
+
+  private void commit(List<Catalog.Change> changes)
+      throws NotCommittedException, IOException, InterruptedException {
     for (Catalog.Change change : changes) {
       failIfOver();
       SOARecord before = head;

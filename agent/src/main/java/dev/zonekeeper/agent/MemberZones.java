@@ -217,9 +217,14 @@ final class MemberZones {
 
   /** The catalog as named has it now. */
   synchronized Catalog read() throws IOException {
+    return Catalog.read(records());
+  }
+
+  /** The same as it is in its zone. */
+  synchronized List<Record> records() throws IOException {
     List<Record> records = parts.local().records(ZoneSpec.CATALOG);
     readAt = records.getFirst() instanceof SOARecord soa ? soa : null;
-    return Catalog.read(records);
+    return records;
   }
 
   /** The SOA record that the catalog had when it was read last. */

@@ -143,6 +143,14 @@ final class AskedZonesTest {
     assertThat(after("a", 2, many).gone()).isEmpty();
   }
 
+  /** Clients go on writing to it, and another member may have seen it in a file. */
+  @Test
+  void one_that_this_member_does_not_replace_is_kept_from_the_next_leader() {
+    Catalog six = served("abcdef");
+
+    assertThat(after("abcdeF", 2, six).marks()).containsOnlyKeys(zones("f"));
+  }
+
   @Test
   void one_that_is_kept_is_not_replaced() {
     after("a", 2, FIVE);

@@ -317,12 +317,14 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     update.present(with(now, 0, now.getSerial()));
     removed.forEach(update::delete);
     added.forEach(update::add);
+    SOARecord next = with(now, now.getTTL(), (now.getSerial() + 1) & 0xFFFF_FFFFL);
+    update.add(next); // also if all else is so already
     key().apply(update, null);
     Message answer = new Message(pool.exchange(update.toWire(), ANSWER_LIMIT));
     if (answer.getRcode() != Rcode.NOERROR) {
       throw new IOException("named answers " + Rcode.string(answer.getRcode()));
     }
-    return with(now, now.getTTL(), (now.getSerial() + 1) & 0xFFFF_FFFFL);
+    return next;
   }
 
   /**

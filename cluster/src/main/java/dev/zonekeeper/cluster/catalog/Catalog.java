@@ -185,6 +185,27 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
     return parts.changes;
   }
 
+  /**
+   * What makes the rights in the records that this was read from those that {@link #changesTo}
+   * counts on. They are numbered, and a leader that died between two parts of a change has left
+   * gaps.
+   */
+  public List<Change> repairsOf(List<Record> read) {
+    Set<Record> missing = new HashSet<>();
+    zones.values().forEach(zone -> missing.addAll(CatalogRecords.of(zone)));
+    missing.removeIf(record -> !CatalogRecords.isRight(record));
+    List<Record> stray = new ArrayList<>();
+    for (Record record : read) {
+      if (CatalogRecords.isRight(record) && !missing.remove(record)) {
+        stray.add(record);
+      }
+    }
+    Parts parts = new Parts();
+    missing.forEach(r -> parts.add(Stream.empty(), Stream.of(r)));
+    stray.forEach(r -> parts.add(Stream.of(r), Stream.empty()));
+    return parts.changes;
+  }
+
   private Set<Record> records(Name name) {
     Set<Record> records = new HashSet<>(zone(name).map(CatalogRecords::of).orElse(Set.of()));
     if (last.containsKey(name)) {

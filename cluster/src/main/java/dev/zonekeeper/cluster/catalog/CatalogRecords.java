@@ -99,7 +99,9 @@ final class CatalogRecords {
 
   /** Whether the record tells of a right, and of nothing else of its zone. */
   static boolean isRight(Record record) {
-    return record instanceof TXTRecord && labels(record) == 5;
+    return record instanceof TXTRecord
+        && labels(record) == 5
+        && List.of(GRANT, TRANSFER).contains(record.getName().getLabelString(1));
   }
 
   /** The record of a zone that was removed. */

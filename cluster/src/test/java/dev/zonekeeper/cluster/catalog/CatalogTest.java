@@ -157,6 +157,26 @@ class CatalogTest {
     assertThat(written(before, Catalog.EMPTY)).isEqualTo(Catalog.EMPTY);
   }
 
+  /**
+   * Rights are numbered; a leader has died when the first of a key was gone, and the second not.
+   */
+  @Test
+  void whatIsLeftOfHalfAChangeCanBeChangedAfterItsRepair() {
+    Set<Record> zone = new HashSet<>(CatalogRecords.of(withKeys(0, 1)));
+    zone.removeIf(record -> record.getName().getLabelString(0).endsWith("-0001"));
+    Catalog read = Catalog.read(List.copyOf(zone));
+
+    List<Catalog.Change> changes = new ArrayList<>(read.repairsOf(List.copyOf(zone)));
+    changes.addAll(read.changesTo(Catalog.of(List.of(withKeys(0, 0)))));
+    for (Catalog.Change change : changes) {
+      zone.removeAll(change.removed());
+      zone.addAll(change.added());
+    }
+
+    assertThat(zone).isEqualTo(CatalogRecords.of(withKeys(0, 0)));
+    assertThat(read.repairsOf(List.copyOf(CatalogRecords.of(read.zones().get(ORG))))).isEmpty();
+  }
+
   @Test
   void ofAZoneThatIsGoneItsLastSerialRemains() {
     Catalog served = Catalog.of(List.of(zone(ORG, 30916, Stage.SERVED)));
