@@ -36,6 +36,7 @@ final class OtherMembers {
   private final MemberParts parts;
   private final ElectionLoop election;
   private final Supplier<Facts> own;
+  private final Consumer<MemberId> onReturn;
   private final Map<String, Heard> primaries = new ConcurrentHashMap<>();
   private final Map<String, Heard> secondaries = new ConcurrentHashMap<>();
 
@@ -48,11 +49,14 @@ final class OtherMembers {
    * Makes it.
    *
    * @param own what this member says of itself
+   * @param onReturn told of one that is heard again after it has said that it ends
    */
-  OtherMembers(MemberParts parts, ElectionLoop election, Supplier<Facts> own) {
+  OtherMembers(
+      MemberParts parts, ElectionLoop election, Supplier<Facts> own, Consumer<MemberId> onReturn) {
     this.parts = parts;
     this.election = election;
     this.own = own;
+    this.onReturn = onReturn;
   }
 
   /** A heartbeat of another member came in. */
@@ -77,7 +81,7 @@ final class OtherMembers {
       return;
     }
     if (leaving.remove(from.member())) {
-      election.post(new Event.Responding(id)); // else it would have to lag first
+      onReturn.accept(id); // else it would have to lag first
     }
     opinion(from, facts);
     primaries.put(from.member(), new Heard(id, System.nanoTime()));

@@ -99,7 +99,7 @@ final class PrimaryMember
     this.zones = new MemberZones(parts, named, follow, Optional.of(desk));
     this.wishes = new Wishes(parts, named, zones, desk, this);
     this.condition = new OwnCondition(parts, named, election::post);
-    this.others = new OtherMembers(parts, election, this::facts);
+    this.others = new OtherMembers(parts, election, this::facts, desk::responding);
     this.dataCheck = new DataCheck(parts, election, follow, named, zones, others);
     this.stocktaking = new Stocktaking(parts, election, named, condition, this::startAnew);
   }

@@ -132,6 +132,8 @@ class RefusalsTest {
           key add demo-update --zone example.com | key demo-update is there already
           key add k --zone z.example           | no zone z.example; add it with: zone add z.example
           key add *.k --zone example.com       | a key's name cannot begin with *: to BIND it means all keys
+          key add a"b --zone example.com       | a key's name cannot have a quotation mark
+          key add cluster --zone example.com   | holds the members' own key; choose another name
           key add k                            | a key needs --zone, or --transfer, or both
           key add k --zone example.com --rule evil | --rule: named refuses "evil"
           key remove k                         | no key k; there are demo-update

@@ -3,6 +3,7 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
@@ -83,6 +84,33 @@ final class ChangingMembersTest {
     LocalCluster.edit(file, json -> remove(json.withArrayProperty("members"), taken));
     cluster.zonekeeper("member remove", taken).expect(0);
     assertThat(cluster.folder(taken)).doesNotExist();
+  }
+
+  @Test
+  void a_member_that_is_needed_is_not_removed_because_the_file_calls_it_a_secondary()
+      throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    List<String> standbys = cluster.awaitWhole().standbys();
+    String needed = standbys.getFirst();
+    standbys.stream().skip(1).forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
+    try (Writers writers = Writers.at(cluster)) {
+      cluster.awaitStatus("two are left", s -> s.inSync().size() == 2);
+      LocalCluster.edit(
+          file,
+          json ->
+              json.withArrayProperty("members")
+                  .valueStream()
+                  .filter(member -> member.path("name").asText().equals(needed))
+                  .forEach(member -> ((ObjectNode) member).put("kind", "secondary")));
+
+      cluster.zonekeeper("member remove", needed).expect(2);
+
+      writers.awaitMore(SOME);
+    } finally {
+      Files.writeString(file, before);
+    }
   }
 
   private static void remove(ArrayNode members, String name) {

@@ -189,8 +189,8 @@ public final class CommitDesk implements Commits {
     }
   }
 
-  /** A member that lagged confirms again. */
-  synchronized void responding(MemberId member) {
+  /** A member that lagged confirms again, or one that had left is back. */
+  public synchronized void responding(MemberId member) {
     respond.add(member);
     tellWhoResponds();
   }
