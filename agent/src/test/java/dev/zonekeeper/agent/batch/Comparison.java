@@ -177,7 +177,10 @@ final class Comparison implements AutoCloseable {
     seen.merge(what, 1, Integer::sum);
   }
 
-  /** All that an answer says; of its signature whose it is, and whether it is right. */
+  /**
+   * All that an answer says, but for the words that explain an error; of its signature whose it is,
+   * and whether it is right.
+   */
   private static String told(byte[] request, byte[] answer) throws IOException {
     Message message = new Message(answer);
     TSIGRecord signature = message.getTSIG();
@@ -187,7 +190,8 @@ final class Comparison implements AutoCloseable {
             : "%s, error %d, verified %s"
                 .formatted(signature.getName(), signature.getError(), verified(request, answer));
     return "%s %s %s %s"
-        .formatted(message.getHeader(), message.getQuestion(), message.getOPT(), signed);
+        .formatted(message.getHeader(), message.getQuestion(), message.getOPT(), signed)
+        .replaceAll("\\[\\{Extended DNS Error[^}]*}] ", "");
   }
 
   private static String verified(byte[] request, byte[] answer) throws IOException {
