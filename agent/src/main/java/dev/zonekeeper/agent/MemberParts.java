@@ -75,12 +75,24 @@ final class MemberParts implements AutoCloseable {
       throws IOException, ConfigException, NamedFailure {
     this.settings = settings;
     this.surroundings = surroundings;
-    this.member =
+    ClusterFile.Member wished =
         surroundings
             .cluster()
             .current()
             .member(settings.member())
             .orElseThrow(() -> new ConfigException("members: there is no " + settings.member()));
+    Files.createDirectories(settings.run());
+    this.home = MemberHome.open(settings.member(), settings.data(), random);
+    this.member =
+        wished.kind() == ClusterFile.Kind.SECONDARY && isStillNeeded()
+            ? new ClusterFile.Member(
+                wished.name(),
+                ClusterFile.Kind.PRIMARY,
+                wished.dns(),
+                wished.peer(),
+                wished.http(),
+                wished.alsoAt())
+            : wished;
     NamedSettings named = namedSettings();
     Predicate<String> algorithms = new KeyAlgorithms(named.named())::has;
     this.clusterKeys =
@@ -88,8 +100,6 @@ final class MemberParts implements AutoCloseable {
             settings.clusterKey(), file -> readClusterKeys(file, algorithms), keys -> List.of());
     this.clientKeys =
         new ClientKeys(surroundings.cluster()::current, this::clusterKeys, algorithms);
-    Files.createDirectories(settings.run());
-    this.home = MemberHome.open(settings.member(), settings.data(), random);
     this.server = NameServer.of(named, clock, random);
     this.files = new ZoneFiles(settings.data(), clock);
     this.local =
@@ -107,6 +117,26 @@ final class MemberParts implements AutoCloseable {
                     surroundings.cluster().earlierAddresses())
                 ::of);
     this.roleFile = new RoleFile(settings.run());
+  }
+
+  /**
+   * Of one that the file calls a secondary. That keeps neither lease nor epoch, so nothing that it
+   * confirms may count: it is another incarnation than the primary that it was.
+   */
+  private boolean isStillNeeded() throws IOException {
+    if (home.memory().lease().isEmpty()) {
+      return false;
+    }
+    boolean isInSync =
+        surroundings
+            .lease()
+            .read()
+            .map(now -> now.lease().isInSync(home.id()))
+            .orElse(home.wasInSync());
+    if (!isInSync) {
+      home.newIncarnation("it was a primary, and is a secondary");
+    }
+    return isInSync;
   }
 
   private static ClusterKeys readClusterKeys(Path file, Predicate<String> algorithms)

@@ -33,6 +33,11 @@ final class NamedKeeper {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
   private static final Duration LEADER_GRACE = Duration.ofSeconds(1);
   private static final Duration FOLLOWER_GRACE = Duration.ofSeconds(5);
+
+  /** So much processor time within its grace, and a named is at work. */
+  private static final Duration WORK = Duration.ofMillis(100);
+
+  private static final Duration AT_WORK_LIMIT = Duration.ofMinutes(2);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
   private static final Duration ZONES_LIMIT = Duration.ofSeconds(30);
@@ -316,16 +321,31 @@ final class NamedKeeper {
 
   /**
    * A leader has the time to hand over before its named is killed. A follower's may only be busy
-   * with transfers, and nobody waits for it: commits go on without a member that lags.
+   * with transfers, and nobody waits for it: commits go on without a member that lags. One that
+   * works is left to it for a while: the next would begin with the same journal.
    */
   private void killLater() throws InterruptedException {
-    Thread.sleep(role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
-    if (!server.isStarting()
-        && probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Silent
-        && !stopping) {
-      LOG.warn("killing named, which does not answer");
-      server.kill();
-    }
+    long deadline = System.nanoTime() + AT_WORK_LIMIT.toNanos();
+    Duration before;
+    do {
+      before = processorTime();
+      Thread.sleep(role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
+      if (server.isStarting()
+          || probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Alive
+          || stopping) {
+        return;
+      }
+    } while (processorTime().minus(before).compareTo(WORK) > 0 && deadline - System.nanoTime() > 0);
+    LOG.warn("killing named, which does not answer");
+    server.kill();
+  }
+
+  private Duration processorTime() {
+    return server.pid().stream()
+        .mapToObj(ProcessHandle::of)
+        .flatMap(process -> process.flatMap(one -> one.info().totalCpuDuration()).stream())
+        .findFirst()
+        .orElse(Duration.ZERO);
   }
 
   private void exited(ExitReason reason) {

@@ -257,6 +257,9 @@ final class Wishes {
     if (!parts.cluster().current().digest().equals(wish.file().digest())) {
       throw new NotCommittedException("the cluster file has changed again");
     }
+    if (parts.cluster().isStandIn()) { // this member may have missed files that named them again
+      throw new NotCommittedException("no zone is removed while the cluster file cannot be used");
+    }
     LOG.info("removing {}", names);
     Catalog gone = catalog.become(now, now.with(Stage.GONE, names));
     LOG.info("nobody serves them any more; the catalog forgets them");

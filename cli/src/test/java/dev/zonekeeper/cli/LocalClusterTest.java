@@ -249,6 +249,31 @@ class LocalClusterTest {
     assertThat(dir.resolve("members/primary-2")).doesNotExist();
   }
 
+  /** It may have led, and have the only copy of an update. */
+  @Test
+  void oneThatEndsWhenTheLeaseNamesItKeepsItsData() throws IOException {
+    Path agent =
+        Files.writeString(
+            dir.resolveSibling("agent"),
+            """
+            #!/bin/sh
+            cd '%s' && mkdir -p members/primary-2/data
+            until grep -q primary-2 lease/lease.json; do sleep 0.1; done
+            """
+                .formatted(dir));
+    assertThat(agent.toFile().setExecutable(true)).isTrue();
+
+    var ended = new CliHarness(dir, List.of(agent.toString())).run("member", "add");
+
+    try {
+      assertThat(ended.err()).contains("It is a member, and may hold updates");
+      assertThat(ended.exitCode()).isEqualTo(1);
+      assertThat(dir.resolve("members/primary-2/data")).exists();
+    } finally {
+      cli.run("member", "remove", "primary-2");
+    }
+  }
+
   private List<String> seedsOf(String zone) throws IOException {
     List<String> content = new ArrayList<>();
     try (var files = Files.newDirectoryStream(dir.resolve("seeds"), zone + "*")) {

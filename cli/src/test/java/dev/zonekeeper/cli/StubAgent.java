@@ -40,6 +40,7 @@ public final class StubAgent {
   private final AgentFile file;
   private final FileLeaseStore leases;
   private List<ClusterFile.Key> keys;
+  private Optional<ClusterFile> last = Optional.empty();
 
   private StubAgent(AgentFile file) throws IOException {
     this.file = file;
@@ -64,13 +65,13 @@ public final class StubAgent {
     }
   }
 
-  private ClusterFile cluster() {
+  private synchronized ClusterFile cluster() {
     try {
-      return ClusterFile.load(file.cluster());
+      last = Optional.of(ClusterFile.load(file.cluster()));
     } catch (Exception unreadable) {
-      return ClusterWatch.lastGood(file.cluster())
-          .orElseThrow(() -> new IllegalStateException(unreadable));
+      last = last.or(() -> ClusterWatch.lastGood(file.cluster()));
     }
+    return last.orElseThrow();
   }
 
   private void followLease() throws IOException {

@@ -89,7 +89,7 @@ public final class MemberAddition {
   private boolean isUndone(String name) throws IOException, OperationFailed {
     ClusterFolder.MemberFolder home = folder.member(name);
     new MemberProcess(home).killBoth();
-    if (MemberRemoval.stillCounts(folder.lease(), name).isPresent()) {
+    if (Files.exists(home.data()) && MemberRemoval.stillCounts(folder.lease(), name).isPresent()) {
       return false;
     }
     folder.edit(cluster -> MemberRemoval.without(cluster, name));

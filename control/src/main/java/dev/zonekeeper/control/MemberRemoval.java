@@ -63,8 +63,7 @@ public final class MemberRemoval {
     String name = member.name();
     // One that the file has made a secondary stays a primary for as long as it is needed.
     boolean isPrimary =
-        member.kind() == ClusterFile.Kind.PRIMARY
-            || folder.lease().filter(lease -> lease.primaries().contains(name)).isPresent();
+        member.kind() == ClusterFile.Kind.PRIMARY || stillCounts(folder.lease(), name).isPresent();
     if (isPrimary) {
       ClusterStatus status = new StatusReader(folder).read();
       checkCanLeave(folder.cluster(), status, name);

@@ -1,7 +1,7 @@
 package dev.zonekeeper.dns;
 
-import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.Map;
+import java.util.Optional;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Type;
 
@@ -9,35 +9,63 @@ import org.xbill.DNS.Type;
 public final class AddedRecords {
   private static final int CSYNC = 62;
 
-  /** Each bit or two octets of these may be a word of their text. */
-  private static final Set<Integer> WORDY =
-      Set.of(Type.WKS, Type.NXT, Type.APL, Type.NSEC, Type.NSEC3, CSYNC);
+  /**
+   * How many octets of data the types with lists may have: their text is up to 75 times as long.
+   */
+  private static final Map<Integer, Integer> LONGEST =
+      Map.of(
+          Type.WKS,
+          512,
+          Type.NXT,
+          512,
+          Type.APL,
+          512,
+          Type.NSEC,
+          512,
+          Type.NSEC3,
+          512,
+          CSYNC,
+          512,
+          Type.SVCB,
+          4096,
+          Type.HTTPS,
+          4096,
+          Type.HIP,
+          4096);
 
   private AddedRecords() {}
 
   /** How many octets of data the largest has, as it stands in the message; -1 if there is none. */
   public static int largest(byte[] update) {
-    return largest(update, _ -> true);
-  }
-
-  /**
-   * The same of the types with lists of ports, types or networks, whose text may be 75 times as
-   * long as their data.
-   */
-  public static int largestList(byte[] update) {
-    return largest(update, WORDY::contains);
-  }
-
-  private static int largest(byte[] update, IntPredicate types) {
     int largest = -1;
     RecordCursor record = new RecordCursor(update);
     while (record.next()) {
-      if (record.section() == RecordCursor.AUTHORITY
-          && record.dclass() == DClass.IN
-          && types.test(record.type())) {
+      if (isAdded(record)) {
         largest = Math.max(largest, record.dataLength());
       }
     }
     return largest;
+  }
+
+  /**
+   * Says which has a list, of types, ports or addresses, that is too long, if one has. BIND 9.18
+   * makes text of all that goes into its journal, or comes out of it, in a time that grows with the
+   * square of the length: seconds for one full bitmap, at each member, and again at each takeover.
+   */
+  public static Optional<String> tooLongAList(byte[] update) {
+    RecordCursor record = new RecordCursor(update);
+    while (record.next()) {
+      int most = LONGEST.getOrDefault(record.type(), Integer.MAX_VALUE);
+      if (isAdded(record) && record.dataLength() > most) {
+        return Optional.of(
+            "it has a %s record of more than %d octets, and others would wait"
+                .formatted(Type.string(record.type()), most));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isAdded(RecordCursor record) {
+    return record.section() == RecordCursor.AUTHORITY && record.dclass() == DClass.IN;
   }
 }

@@ -87,7 +87,7 @@ final class ChangingMembersTest {
   }
 
   @Test
-  void a_member_that_is_needed_is_not_removed_because_the_file_calls_it_a_secondary()
+  void a_member_that_is_needed_stays_a_primary_though_the_file_calls_it_a_secondary()
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
     Path file = cluster.dir().resolve("cluster.json");
@@ -107,7 +107,10 @@ final class ChangingMembersTest {
 
       cluster.zonekeeper("member remove", needed).expect(2);
 
+      cluster.kill(needed, What.BOTH, Signal.KILL);
+      cluster.start(needed);
       writers.awaitMore(SOME);
+      assertThat(cluster.folder(needed).resolve("run/role")).content().doesNotContain("secondary");
     } finally {
       Files.writeString(file, before);
     }

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
 
 /**
  * An operator as a process of its own, with many resources, that is killed in the middle of its
@@ -77,13 +78,21 @@ class OperatorKilledTest {
       for (int zone = 0; zone < ZONES; zone++) {
         operator.awaitReason("DNSZone", "z" + zone, "Served");
         operator.awaitReason("TXTRecord", "z%d-r%d".formatted(zone, RECORDS - 1), "Published");
+        // The first one may have said both already.
+        Name name = Names.absolute(zone(zone));
         ZoneContent content =
-            ZoneContent.transfer(
-                Addresses.parse(server.address()), Names.absolute(zone(zone)), server.key().tsig());
+            await()
+                .atMost(START)
+                .until(
+                    () ->
+                        ZoneContent.transfer(
+                            Addresses.parse(server.address()), name, server.key().tsig()),
+                    now ->
+                        new ZoneCopy(name.toString(true), now)
+                            .lines().stream().noneMatch(line -> line.startsWith("r0.")));
         assertThat(new ZoneCopy(zone(zone), content).lines())
             .filteredOn(line -> line.contains("TXT"))
-            .hasSize(RECORDS - 1)
-            .noneMatch(line -> line.startsWith("r0."));
+            .hasSize(RECORDS - 1);
         assertThat(content.serial()).as("after an update by each, at most").isLessThanOrEqualTo(3);
       }
       assertThat(

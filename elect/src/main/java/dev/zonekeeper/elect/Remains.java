@@ -1,5 +1,6 @@
 package dev.zonekeeper.elect;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 final class Remains {
   private static final long STOP_MILLIS = 200;
   private static final int STOPS = 2;
+  private static final boolean HAS_LISTS = Files.exists(Path.of("/proc/thread-self/children"));
 
   /** The program's number, which its process group has, too. */
   private final long program;
@@ -80,7 +82,29 @@ final class Remains {
     seen.removeIf(each -> !each.isAlive());
     Stat.of(program)
         .filter(this::isOfProgram)
-        .ifPresent(found -> found.process.descendants().forEach(seen::add));
+        .ifPresent(found -> descendants(found.process).forEach(seen::add));
+  }
+
+  /**
+   * By the kernel's lists of children, where it has them: there may be thousands of other
+   * processes.
+   */
+  private static Stream<ProcessHandle> descendants(ProcessHandle of) {
+    if (!HAS_LISTS) {
+      return of.descendants();
+    }
+    return numbersIn("/proc/" + of.pid() + "/task")
+        .flatMap(task -> Stream.of(read(of, "task/" + task + "/children").split(" ")))
+        .filter(pid -> !pid.isEmpty())
+        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+  }
+
+  /** Java's own list of processes is made again and again for as long as they become more. */
+  private static Stream<Long> numbersIn(String folder) {
+    return Stream.of(Objects.requireNonNullElse(new File(folder).list(), new String[0]))
+        .filter(name -> Character.isDigit(name.charAt(0)))
+        .map(Long::valueOf);
   }
 
   /** Kills all of it, and returns whether any was there. */
@@ -121,7 +145,10 @@ final class Remains {
     // A container's first process is given all orphans. While it runs, some children are its own.
     boolean shellStands = Stat.of(shell).filter(Stat::isStopped).isPresent();
     for (Stat each :
-        ProcessHandle.allProcesses().map(Stat::of).flatMap(Optional::stream).toList()) {
+        numbersIn("/proc")
+            .map(pid -> Stat.of(pid.longValue()))
+            .flatMap(Optional::stream)
+            .toList()) {
       if (isOfProgram(each) || (shellStands && each.parent == shell && each.since >= began)) {
         next.add(each);
       } else {

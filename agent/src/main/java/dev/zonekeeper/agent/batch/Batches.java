@@ -26,6 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 
 /**
  * The way of updates to {@code named}, on which those that wait for the same zone, signed with the
@@ -33,8 +34,8 @@ import org.xbill.DNS.Name;
  * UPDATE, whatever is in it. Each client gets the answer that it would have got alone.
  *
  * <p>We verify the signatures ourselves for that. What is not signed with a key that we have, or
- * not as it should be, goes to {@code named} as it is and at once, and so does {@code named}'s
- * answer to it.
+ * not as it should be (but for the time), goes to {@code named} as it is and at once, and so does
+ * {@code named}'s answer to it.
  */
 public final class Batches implements Updates {
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
@@ -46,6 +47,9 @@ public final class Batches implements Updates {
   /** Beside the zone's queue it could meet a record that came after named had looked. */
   private static final ExtendedError DELETION_NEEDS_A_KEY =
       new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
+
+  private static final ExtendedError UNTIMELY =
+      new ExtendedError(ExtendedError.PROHIBITED, "it was signed at another time");
 
   private final Exchanger named;
   private final Exchanger strangers;
@@ -132,10 +136,18 @@ public final class Batches implements Updates {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
+    // A moment later named may take for good a time that is not yet, and nobody has looked at the
+    // size.
+    if (replies.isUntimely(message)) {
+      return replies.error(message, Rcode.NOTAUTH, UNTIMELY);
+    }
+    if (ClientUpdate.of(message, keys.get(), clock).isPresent()) {
+      throw new NotSentException("its signature has become good just now");
+    }
     Optional<byte[]> refusal =
         DeletedRecords.areJudgedByWhatIsThere(message)
             ? replies.toStranger(message, DELETION_NEEDS_A_KEY)
-            : largeChanges.refusalOfStranger(message);
+            : Optional.empty();
     if (refusal.isPresent()) {
       return refusal.get();
     }

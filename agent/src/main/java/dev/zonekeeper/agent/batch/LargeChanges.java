@@ -54,9 +54,6 @@ final class LargeChanges {
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(MOST));
 
-  private static final ExtendedError UNTIMELY =
-      new ExtendedError(ExtendedError.PROHIBITED, "it was signed at another time");
-
   /**
    * So many times as long as it took all of a zone is not looked at again: whoever has such updates
    * keeps a processor busy with it.
@@ -121,17 +118,6 @@ final class LargeChanges {
     }
     onRefused.accept(update.zone());
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
-  }
-
-  /**
-   * The same for what is not signed as it should be. named refuses that at once, unless only the
-   * time is wrong: a moment later it may take for good a time that is not yet.
-   */
-  Optional<byte[]> refusalOfStranger(byte[] update) {
-    return replies.isUntimely(update)
-            && (UpdateExtent.most(update) > MOST || TypesAtNames.mayBeTooMany(update))
-        ? Optional.of(replies.error(update, Rcode.NOTAUTH, UNTIMELY))
-        : Optional.empty();
   }
 
   /** If not, named has the answer to that. */

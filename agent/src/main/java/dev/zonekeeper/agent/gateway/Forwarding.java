@@ -12,4 +12,12 @@ public interface Forwarding {
    * @throws NotSentException the member or its address is not known
    */
   DnsPool to(String member) throws NotSentException;
+
+  /**
+   * The same for queries and transfers. A connection with too many answers under way is closed, and
+   * must not take updates along.
+   */
+  default DnsPool toAsk(String member) throws NotSentException {
+    return to(member);
+  }
 }

@@ -113,17 +113,6 @@ public final class Gateway {
       "it has a record of more than %d octets, which other servers could not be sent"
           .formatted(MOST_DATA);
 
-  /**
-   * Of a list in a record, in octets. named makes text of all that goes into its journal, or comes
-   * out of it, in a time that grows with the square of the length: seconds for one full bitmap, at
-   * each member, and again at each takeover.
-   */
-  private static final int LONGEST_LIST = 512;
-
-  private static final String TOO_SLOW =
-      "it has a CSYNC, WKS, APL, NXT, NSEC or NSEC3 record of more than %d octets, and others would wait"
-          .formatted(LONGEST_LIST);
-
   private static final String FULL =
       "the zone takes too much of the cluster's memory or disk: for now records can only be deleted";
 
@@ -174,14 +163,16 @@ public final class Gateway {
       GatewayCounters counters,
       LongSupplier nanoTime) {
     var route = new LeaderRoute(leadership, forwarding, settings.writeHold(), counters, nanoTime);
+    var toAsk =
+        new LeaderRoute(leadership, forwarding::toAsk, settings.writeHold(), counters, nanoTime);
     this.leadership = leadership;
     this.commits = commits;
     this.patience = settings.namedTimeout();
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
-        new QueryPath(route, commits, new ServedZones(zones), forQueries, settings, counters);
+        new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
     this.transfers =
-        new TransferPath(route, commits, forQueries, replies, settings, counters, nanoTime);
+        new TransferPath(toAsk, commits, forQueries, replies, settings, counters, nanoTime);
     this.retransmissions =
         new Retransmissions(settings.remember(), MAX_REMEMBERED, MAX_REMEMBERED_BYTES, nanoTime);
     this.replies = replies;
@@ -291,8 +282,10 @@ public final class Gateway {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, NOT_TRANSFERABLE);
       return;
     }
-    if (largest > LONGEST_LIST && AddedRecords.largestList(message) > LONGEST_LIST) {
-      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, TOO_SLOW);
+    Optional<String> tooLong =
+        largest > FEW_OCTETS ? AddedRecords.tooLongAList(message) : Optional.empty();
+    if (tooLong.isPresent()) {
+      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooLong.get());
       return;
     }
     if (largest >= 0

@@ -8,10 +8,12 @@ import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import dev.zonekeeper.dns.net.ServerLimits;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
@@ -22,6 +24,9 @@ import org.xbill.DNS.Type;
 final class QueryPath {
 
   private static final int MOST_UNANSWERED = 2;
+
+  /** An answer with no more is not long: their number bounds what those take. */
+  private static final int FEW_OCTETS = 512;
 
   /** It was sent, and nobody has answered: it may be sent again. */
   private static final class UnansweredException extends NotSentException {
@@ -43,6 +48,9 @@ final class QueryPath {
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final Admission admission;
+
+  /** For long answers that wait for a commit; a short question may have one of 64 KiB. */
+  private final Semaphore octets = new Semaphore(ServerLimits.DEFAULT.inFlightBytes() / 4);
 
   QueryPath(
       LeaderRoute route,
@@ -105,6 +113,10 @@ final class QueryPath {
     } catch (OutcomeUnknownException e) {
       return unanswered(query, e);
     }
+    int taken = answer.length > FEW_OCTETS ? answer.length : 0;
+    if (!octets.tryAcquire(taken)) {
+      return Answer.notTaken("too many long answers wait for a commit");
+    }
     try {
       awaitCommitted(query, answer);
     } catch (NotCommittedException e) {
@@ -112,6 +124,8 @@ final class QueryPath {
         throw new NotSentException(e.getMessage(), e);
       }
       return Answer.notTaken(e.getMessage());
+    } finally {
+      octets.release(taken);
     }
     return new Answer.Relayed(answer);
   }

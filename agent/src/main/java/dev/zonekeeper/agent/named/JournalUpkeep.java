@@ -23,7 +23,8 @@ import org.xbill.DNS.Name;
  *
  * <p>The same when somebody has deleted a journal: the next one does not follow on the file.
  *
- * <p>"A lot" is as much as the file itself, so that no more is written twice than once.
+ * <p>"A lot" is as much as the file itself, so that no more is written twice than once; but 4 MiB
+ * at most.
  */
 public final class JournalUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
@@ -31,6 +32,9 @@ public final class JournalUpkeep {
 
   /** What some 1000 small updates take, which are replayed within 10 ms. */
   private static final long LEAST_GROWTH = 256 * 1024;
+
+  /** However large the file is: long records take a second for each MiB to be replayed. */
+  private static final long MOST_GROWTH = 4 << 20;
 
   /** A look at thousands of zones must not be all that the machine does. */
   private static final int REST = 100;
@@ -93,7 +97,8 @@ public final class JournalUpkeep {
     long saved = sizeWhenSaved.getOrDefault(zone, 0L);
     if (size < saved) {
       sizeWhenSaved.put(zone, size); // BIND has shortened it
-    } else if (size - saved >= LEAST_GROWTH && size - saved >= fileSize(zone)) {
+    } else if (size - saved >= LEAST_GROWTH
+        && size - saved >= Math.min(fileSize(zone), MOST_GROWTH)) {
       server.rndc().sync(zone);
       sizeWhenSaved.put(zone, size);
       LOG.debug("zone {}: written to its file after {} bytes of changes", zone, size - saved);

@@ -46,7 +46,8 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
-  private record Key(String member, Purpose purpose) {}
+  /** One purpose may have two lines. */
+  private record Key(String member, Purpose purpose, boolean isSecond) {}
 
   private record Line(List<InetSocketAddress> places, DnsPool pool) {}
 
@@ -73,12 +74,17 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
    * @throws NotSentException the member is not known
    */
   public DnsPool pool(String member, Purpose purpose) throws NotSentException {
+    return pool(new Key(member, purpose, false));
+  }
+
+  private DnsPool pool(Key which) throws NotSentException {
+    String member = which.member;
     List<InetSocketAddress> now = places.apply(member);
     if (now.isEmpty()) {
       throw new NotSentException("member " + member + " is not known");
     }
     return lines.compute(
-            new Key(member, purpose),
+            which,
             (key, line) -> {
               if (line != null && !Collections.disjoint(line.places, now)) {
                 return line.places.equals(now) ? line : new Line(now, line.pool);
@@ -107,6 +113,11 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
   @Override
   public DnsPool to(String member) throws NotSentException {
     return pool(member, Purpose.FORWARD);
+  }
+
+  @Override
+  public DnsPool toAsk(String member) throws NotSentException {
+    return pool(new Key(member, Purpose.FORWARD, true));
   }
 
   @Override

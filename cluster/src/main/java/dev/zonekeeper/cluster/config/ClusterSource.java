@@ -10,6 +10,11 @@ public interface ClusterSource {
   /** The last good content: another object whenever it, or a key file that it names, changes. */
   ClusterFile current();
 
+  /** Whether {@link #current} stands in for something newer that cannot be used. */
+  default boolean isStandIn() {
+    return false;
+  }
+
   /**
    * Where people write the addresses, a file in which members note those that it has named before.
    * Empty where the addresses are sure.

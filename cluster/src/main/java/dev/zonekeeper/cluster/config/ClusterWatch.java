@@ -70,6 +70,11 @@ public final class ClusterWatch implements ClusterSource {
   }
 
   @Override
+  public boolean isStandIn() {
+    return file.isWrong();
+  }
+
+  @Override
   public Optional<Path> earlierAddresses() {
     return Optional.of(earlierAddresses);
   }

@@ -49,6 +49,7 @@ public final class ConfigWatch<T> {
   private List<Path> watchedKeys = List.of();
   private String seen = "";
   private volatile Loaded<T> current;
+  private volatile boolean isWrong;
 
   /**
    * Reads the file and its keys.
@@ -101,6 +102,11 @@ public final class ConfigWatch<T> {
       seen = "";
       return withKeys(content);
     }
+  }
+
+  /** Whether the file could not be used at the last look, or is being read. */
+  public boolean isWrong() {
+    return isWrong;
   }
 
   /** Why a key of the current content cannot be used; empty if they all can. */
@@ -157,11 +163,13 @@ public final class ConfigWatch<T> {
     String ofFiles = fingerprintOfFiles();
     seen = ofFiles + fingerprint(watchedKeys);
     T content;
+    isWrong = true;
     try {
       content = loader.load(file);
     } catch (IOException e) {
       throw inWords(e);
     }
+    isWrong = false;
     watchedKeys = List.copyOf(keyFiles.apply(content));
     seen = ofFiles + fingerprint(watchedKeys);
     return withKeys(content);

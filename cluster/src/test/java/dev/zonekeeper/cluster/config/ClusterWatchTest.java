@@ -52,10 +52,12 @@ class ClusterWatchTest {
     ClusterWatch watch = new ClusterWatch(file, OFTEN);
 
     assertThat(watch.current()).isEqualTo(good);
+    assertThat(watch.isStandIn()).isTrue();
     BlockingQueue<ClusterFile> heard = new LinkedBlockingQueue<>();
     Thread follower = Thread.ofVirtual().start(() -> follow(watch, heard));
     cluster("two").write(file);
     assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(cluster("two"));
+    assertThat(watch.isStandIn()).isFalse();
     follower.interrupt();
     follower.join();
   }
