@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Changes the cluster file, and waits until the leader has done what it asks for now. */
@@ -16,6 +17,9 @@ final class FileChange {
   private final Waiting waiting;
   private final Place place;
   private final boolean makesZone;
+
+  /** Then a cluster that is down has ended in the middle of the change, and not done it. */
+  private boolean hadLeader;
 
   FileChange(Waiting waiting, Place place) {
     this(waiting, place, false);
@@ -44,6 +48,7 @@ final class FileChange {
       waiting.until(
           () -> reader.read().takesNoChanges().map(why -> why + "; see: " + place.statusCommand()),
           TAKES_CHANGES);
+      hadLeader = true;
     } catch (OperationFailed nobody) {
       throw OperationFailed.refused(nobody.getMessage(), nobody);
     }
@@ -110,7 +115,9 @@ final class FileChange {
       waiting.until(
           () -> {
             last.set(reader.read());
-            return last.get().notCarriedOut(place.cluster());
+            return hadLeader && last.get().isDown()
+                ? Optional.of("no member runs any more")
+                : last.get().notCarriedOut(place.cluster());
           },
           LIMIT);
     } catch (OperationFailed late) {

@@ -1,6 +1,7 @@
 package dev.zonekeeper.dns;
 
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Optional;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -64,8 +65,8 @@ public final class SoaUpdate {
   }
 
   /**
-   * Whether an UPDATE can be read so far that its SOA record can get a serial of ours. Not if it
-   * adds a second: that one's owner may point into the serial of the first.
+   * Whether an UPDATE can be read so far that its SOA record can get a serial of ours, and nothing
+   * else changes by that. Not if it adds a second, or has an owner that points into the serial.
    *
    * @param message that {@link Peek} found readable
    */
@@ -77,12 +78,27 @@ public final class SoaUpdate {
     int added = 0;
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
-      if (isOf(cursor, content.get().zone()) && !hasWholeData(cursor, message)) {
+      if (isOf(cursor, content.get().zone())
+          && (!hasWholeData(cursor, message) || isInAnOwner(message, cursor.end() - NUMBERS))) {
         return false;
       }
-      added += isAdded(cursor) ? 1 : 0;
+      if (isAdded(cursor) && ++added > 1) {
+        return false;
+      }
     }
-    return added <= 1;
+    return true;
+  }
+
+  /** Neither of these octets is the length of a label, and a label cannot be both. */
+  private static boolean isInAnOwner(byte[] message, int serialAt) {
+    byte[] other = message.clone();
+    for (long serial : new long[] {0x4040_4040L, 0x8080_8080L}) {
+      Wire.putU32(other, serialAt, serial);
+      if (!Arrays.equals(UpdatedNames.digests(other), UpdatedNames.digests(message))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

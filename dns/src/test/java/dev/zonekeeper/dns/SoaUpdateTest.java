@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
@@ -10,6 +11,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 class SoaUpdateTest {
@@ -54,6 +56,20 @@ class SoaUpdateTest {
     two.addRecord(new SOARecord(other, DClass.IN, 60, other, other, 7, 1, 1, 1, 1), Section.UPDATE);
 
     assertThat(SoaUpdate.isPossible(two.toWire())).isFalse();
+  }
+
+  /** What was looked at would not be what named gets. */
+  @Test
+  void nor_one_whose_serial_is_a_part_of_another_owner() {
+    int serial = update.length - 20; // its first octet is 0: the root
+    ByteBuffer more = ByteBuffer.allocate(update.length + 12).put(update);
+    more.putShort((short) (0xC000 | serial))
+        .putShort((short) Type.ANY)
+        .putShort((short) DClass.ANY);
+    Wire.putU16(more.array(), Wire.AUTHORITY_AT, 2);
+
+    assertThat(Peek.of(more.array())).isInstanceOf(Peek.Readable.class);
+    assertThat(SoaUpdate.isPossible(more.array())).isFalse();
   }
 
   @Test

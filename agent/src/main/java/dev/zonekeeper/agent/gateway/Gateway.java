@@ -89,7 +89,7 @@ public final class Gateway {
 
   /** It cannot get another serial then. */
   private static final String SOA_UNREADABLE =
-      "the message gives the zone an SOA record, and has a second, or cannot be read to its end";
+      "the message gives the zone an SOA record, and cannot be read, or not with another serial";
 
   private static final Answer OUTDATED =
       Answer.notTaken(
@@ -137,6 +137,9 @@ public final class Gateway {
   /** Nobody waits here: he would take the same memory. */
   private final Shares<Optional<Name>> longUpdates =
       new Shares<>(MOST_OCTETS_OF_A_KEY, 2 * MOST_OCTETS_OF_A_KEY, 0, 0, 0);
+
+  private final Shares<Optional<Name>> longUpdatesOfStrangers =
+      new Shares<>(MOST_OCTETS_OF_A_KEY / 4, 0, 0, 0);
 
   private final Duration patience;
 
@@ -310,10 +313,11 @@ public final class Gateway {
       byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
       throws InterruptedException {
     Optional<Name> key = keyOf(message, update);
-    try (var _ = longUpdates.enter(key, message.length, message.length, Duration.ZERO)) {
+    Shares<Optional<Name>> room = key.isPresent() ? longUpdates : longUpdatesOfStrangers;
+    try (var _ = room.enter(key, message.length, message.length, Duration.ZERO)) {
       return withinNames(message, update, exchange, origin);
     } catch (Admission.QueueFullException e) {
-      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(longUpdates.greediest(key)));
+      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(room.greediest(key)));
       return Optional.of(Answer.notTaken("too many octets of updates are under way"));
     }
   }

@@ -45,6 +45,11 @@ final class Retransmissions {
    */
   private static final int SHARE = 16;
 
+  /** So many copies wait for the answer to their first, and of one update; more get none. */
+  private static final int MOST_COPIES = 2_000;
+
+  private static final int MOST_COPIES_OF_ONE = 16;
+
   /** Who sent which bytes, as a digest. */
   record Key(long high, long low) {
     private static final MessageDigest SHA_256 = sha256();
@@ -117,6 +122,7 @@ final class Retransmissions {
     /** For those that have come again while it is in flight; null for none. */
     private CompletableFuture<Optional<Answer>> joined;
 
+    private int copies;
     private boolean isDone;
     private Answer answer;
 
@@ -193,6 +199,11 @@ final class Retransmissions {
       if (isDone) {
         return new Again(CompletableFuture.completedFuture(Optional.of(answer)));
       }
+      if (copies >= MOST_COPIES_OF_ONE || allCopies >= MOST_COPIES) {
+        return new Again(CompletableFuture.completedFuture(Optional.empty()));
+      }
+      copies++;
+      allCopies++;
       if (joined == null) {
         joined = new CompletableFuture<>();
       }
@@ -250,6 +261,7 @@ final class Retransmissions {
   /** Those of the answers that are kept; without large ones. */
   private final Map<Long, Mention> mentions = new HashMap<>();
 
+  private int allCopies;
   private long answers;
   private long lastChange;
   private final ArrayDeque<First> kept = new ArrayDeque<>();
@@ -328,6 +340,7 @@ final class Retransmissions {
     if (first.joined != null) {
       first.joined.complete(made);
       first.joined = null;
+      allCopies -= first.copies;
     }
   }
 

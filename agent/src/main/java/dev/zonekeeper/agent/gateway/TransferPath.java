@@ -94,10 +94,7 @@ final class TransferPath {
                       serial -> commits.awaitCommitted(query.name(), serial),
                       () -> mustEnd(place, key)));
             } catch (Admission.QueueFullException e) {
-              counters
-                  .limits()
-                  .reached(AtLimit.Limit.TRANSFERS, () -> Gateway.nameOf(room.greediest(key)));
-              return Answer.notTaken(e.getMessage());
+              return turnedAway(e);
             } catch (NotCommittedException e) {
               if (route.changedSince(view)) {
                 throw new NotSentException(e.getMessage(), e);
@@ -110,11 +107,22 @@ final class TransferPath {
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
             counters.forwarded();
-            try {
-              return relay(leader, new Relay(message, exchange, serial -> {}, () -> false));
+            // Each takes a connection at the leader's peer port, which heartbeats need, too.
+            try (var place = room.enter(key, message.length)) {
+              return relay(
+                  leader, new Relay(message, exchange, serial -> {}, () -> mustEnd(place, key)));
+            } catch (Admission.QueueFullException e) {
+              return turnedAway(e);
             } catch (NotCommittedException e) {
               throw new IllegalStateException("the leader's gateway waits for commits", e);
             }
+          }
+
+          private Answer turnedAway(Admission.QueueFullException why) {
+            counters
+                .limits()
+                .reached(AtLimit.Limit.TRANSFERS, () -> Gateway.nameOf(room.greediest(key)));
+            return Answer.notTaken(why.getMessage());
           }
         });
   }

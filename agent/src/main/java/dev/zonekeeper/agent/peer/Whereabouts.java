@@ -61,6 +61,8 @@ public final class Whereabouts {
       seen = now;
       now.members().forEach(this::see);
       kept.ifPresent(this::keep);
+    } else if (!places.containsKey(member)) {
+      kept.ifPresent(this::keep); // others may have read a file that this member has missed
     }
     return places.getOrDefault(member, List.of());
   }

@@ -10,6 +10,7 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -211,6 +212,18 @@ class RetransmissionsTest {
 
     assertThat(arrives(next)).isInstanceOf(Outdated.class);
     assertThat(arrives(leader)).isInstanceOf(First.class);
+  }
+
+  /** Each that waits takes the place of a message at the server. */
+  @Test
+  void of_very_many_copies_only_the_first_few_wait_for_the_answer() throws InterruptedException {
+    First first = first(1);
+    List<Again> copies = IntStream.range(0, 17).mapToObj(_ -> again(1)).toList();
+
+    first.answered(DONE, digests(Set.of()));
+
+    assertThat(copies.get(15).answer()).contains(DONE);
+    assertThat(copies.get(16).answer()).isEmpty();
   }
 
   @Test
