@@ -15,6 +15,9 @@ public final class ByHand implements Nomination, AutoCloseable {
   /** Nothing else tells that a watch leads nowhere, and nobody may lead meanwhile. */
   private static final Duration WATCH = Duration.ofSeconds(10);
 
+  /** Of a pod. What is said of a longer one would not fit into an annotation. */
+  private static final int LONGEST_NAME = 253;
+
   private final String configMap;
   private final String key;
   private final String self;
@@ -71,7 +74,9 @@ public final class ByHand implements Nomination, AutoCloseable {
     }
     String where = "\"%s\" in configmap %s".formatted(key, configMap);
     return Optional.of(
-        chosen.isEmpty() ? where + " is empty: nobody leads" : where + " names " + chosen);
+        chosen.isEmpty()
+            ? where + " is empty: nobody leads"
+            : where + " names " + chosen.substring(0, Math.min(chosen.length(), LONGEST_NAME)));
   }
 
   @Override

@@ -73,6 +73,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private boolean isLabelOurs;
 
   private int conflicts;
+  private int outages;
   private boolean wasAway;
   private boolean warnedOfStranger;
 
@@ -172,6 +173,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       }
       log.works();
       conflicts = 0;
+      outages = 0;
       return LOOK_AGAIN;
     } catch (Refused refused) {
       if (refused.isConflict()) {
@@ -181,7 +183,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         }
         return AT_ONCE; // somebody else has changed the pod meanwhile
       }
-      wasAway |= refused.isOutage();
+      wasAway |= refused.isOutage() && ++outages > 1; // one busy moment is none
       log.fails("pods cannot be labelled: " + refused.getMessage());
       return timing.retry();
     } catch (IOException e) {
