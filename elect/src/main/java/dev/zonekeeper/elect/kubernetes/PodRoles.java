@@ -320,7 +320,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** Somebody may have labelled a pod whose own replica is not there to put that right. */
   private void takeFromOtherLeaders(Leader leader) throws IOException {
     api.forEachMetadata(
-        pods + "?labelSelector=" + label + "%3D" + LEADER + NOT_ENDED,
+        pods + "?labelSelector=" + label + "%3D" + LEADER,
         other -> {
           if (!isOurs(other)) {
             warnIfOfNoElection(other);
