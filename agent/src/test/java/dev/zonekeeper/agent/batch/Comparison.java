@@ -178,7 +178,7 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * All that an answer says, but for the words that explain an error; of its signature whose it is,
+   * All that an answer says, but for two reasons that only we give; of its signature whose it is,
    * and whether it is right.
    */
   private static String told(byte[] request, byte[] answer) throws IOException {
@@ -191,7 +191,9 @@ final class Comparison implements AutoCloseable {
                 .formatted(signature.getName(), signature.getError(), verified(request, answer));
     return "%s %s %s %s"
         .formatted(message.getHeader(), message.getQuestion(), message.getOPT(), signed)
-        .replaceAll("\\[\\{Extended DNS Error[^}]*}] ", "");
+        .replaceAll(
+            "\\[\\{Extended DNS Error: PROHIBITED: (this deletion needs a key of the cluster|it was signed at another time)}] ",
+            "");
   }
 
   private static String verified(byte[] request, byte[] answer) throws IOException {
