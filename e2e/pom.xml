@@ -68,11 +68,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Not a system property of its own: Maven makes nothing of a value that is only this placeholder. -->
+          <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED -Dtest.fork=${surefire.forkNumber}</argLine>
           <forkCount>${test.forks}</forkCount>
-          <systemPropertyVariables>
-            <test.fork>${surefire.forkNumber}</test.fork>
-          </systemPropertyVariables>
           <environmentVariables>
             <!-- Members of tests live for a minute: code that is made ahead of its use would cost more than it saves. -->
             <ZONEKEEPER_JAVA_OPTIONS>-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining</ZONEKEEPER_JAVA_OPTIONS>

@@ -12,8 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
  * (32768 and up on Linux), so that no outgoing connection takes one before the cluster does.
  */
 final class FreePorts {
-  /** Test classes that run at the same time must not look for ports at the same places. */
-  private static final int LOWEST = 25_000 + 2_000 * (Integer.getInteger("test.fork", 1) - 1);
+  /** Which of the processes that run tests at the same time this is, from 1. */
+  private static final int FORK = Integer.parseInt(System.getProperty("test.fork", "1"));
+
+  /** They must not look for ports at the same places. */
+  private static final int LOWEST = 25_000 + 2_000 * (FORK - 1);
 
   private static final int HIGHEST = LOWEST + 899;
 
