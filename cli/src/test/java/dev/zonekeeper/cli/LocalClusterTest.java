@@ -121,7 +121,9 @@ class LocalClusterTest {
   void whileTheClusterFileHasAMistakeMembersStartByTheLastGoodOneAndNothingIsChanged()
       throws Exception {
     Path file = dir.resolve("cluster.json");
-    Path lastGood = Files.copy(file, dir.resolve("cluster.json.last-good"));
+    Path lastGood =
+        Files.copy(
+            file, dir.resolve("cluster.json.last-good"), StandardCopyOption.REPLACE_EXISTING);
     Files.writeString(file, "{");
     try {
       assertThat(cli.run("local", "kill", "primary-1").exitCode()).isZero();

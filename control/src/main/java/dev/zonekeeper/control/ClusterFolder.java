@@ -172,7 +172,7 @@ public record ClusterFolder(Path root) implements Place {
   public ClusterFile edit(ClusterFile.Edit edit) throws IOException, OperationFailed {
     cluster();
     try {
-      return ClusterFile.edit(clusterFile(), edit);
+      return ClusterWatch.edit(clusterFile(), edit);
     } catch (ConfigException wrong) {
       throw OperationFailed.refused(wrong.getMessage(), wrong);
     } catch (IllegalArgumentException wrong) {

@@ -233,6 +233,47 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     }
   }
 
+  /** The last file that it could read asked for that; it has missed the one that did not. */
+  @Test
+  void nobody_removes_a_zone_while_the_file_is_broken() throws Exception {
+    try (LocalCluster own =
+        LocalCluster.up("--secondaries", "0", "--zone", LocalCluster.ZONE, "--zone", zone)) {
+      cluster = own;
+      key = UpdateKey.read(Path.of(cluster.status().keyFile()));
+      Path file = cluster.dir().resolve("cluster.json");
+      Path lastGood = cluster.dir().resolve("cluster.json.last-good");
+      String with = Files.readString(file);
+      List<String> standbys = cluster.awaitWhole().standbys();
+      String late = standbys.getFirst();
+      List<String> others = List.of(standbys.getLast(), cluster.leader());
+      others.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
+      LocalCluster.edit(
+          file,
+          whole -> {
+            whole.withArray("zones").removeIf(one -> one.toString().contains(zone));
+            whole.putArray("keys");
+          });
+      await("the last one has read it").until(() -> !Files.readString(lastGood).contains(zone));
+      cluster.kill(late, What.AGENT, Signal.STOP);
+      Files.writeString(file, with);
+      others.forEach(cluster::start);
+      ClusterStatus status =
+          cluster.awaitStatus("another leads", s -> s.leader() != null && !s.leader().equals(late));
+      Updates.sendUntilTaken(
+          status.member(status.leader()).dnsAddress(),
+          () -> Updates.add(key, zone, "kept." + zone, ADDRESS));
+      Files.writeString(file, with + ",");
+      cluster.kill(late, What.AGENT, Signal.CONT);
+
+      lead(late);
+
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> !cluster.logs().mentions(late, "no zone is removed while").isEmpty());
+      assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
+    }
+  }
+
   /** All members died before one of them had seen the wish; no leader after them had the other. */
   @Test
   void a_zone_that_the_file_lost_while_nobody_ran_can_be_removed() throws Exception {

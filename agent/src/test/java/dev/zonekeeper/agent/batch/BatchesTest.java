@@ -16,11 +16,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
@@ -46,6 +50,7 @@ class BatchesTest {
 
   private final List<byte[]> sent = new CopyOnWriteArrayList<>();
   private boolean hasRights = true;
+  private InstantSource time = InstantSource.system();
   private Exchanger named = (message, timeout) -> answer(message, Rcode.NOERROR);
   private final Gate gate =
       new Gate((message, timeout) -> {
@@ -63,7 +68,7 @@ class BatchesTest {
           commits,
           (key, zone) -> hasRights,
           () -> Updates.RING,
-          Clock.systemUTC(),
+          ((InstantSource) () -> time.instant()).withZone(ZoneOffset.UTC),
           judged -> {},
           tooLarge::add);
 
@@ -155,6 +160,19 @@ class BatchesTest {
     byte[] update = early.toWire(65_535);
 
     assertThat(read(batches.commit(update, LONG, UNSEEN)).getRcode()).isEqualTo(Rcode.NOTAUTH);
+    assertThat(sent).isEmpty();
+  }
+
+  /** named would take it then, and nobody would have looked at what it is. */
+  @Test
+  void a_signature_that_becomes_good_while_it_is_looked_at_is_not_that_of_a_stranger() {
+    byte[] update = Updates.adding("a");
+    Instant now = Instant.now();
+    AtomicInteger looks = new AtomicInteger();
+    time = () -> looks.getAndIncrement() == 0 ? now.minusSeconds(3600) : now;
+
+    assertThatThrownBy(() -> batches.commit(update, LONG, UNSEEN))
+        .isInstanceOf(NotSentException.class);
     assertThat(sent).isEmpty();
   }
 

@@ -13,6 +13,7 @@ import static dev.zonekeeper.agent.gateway.Wire.withEdns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.dns.net.ServerLimits;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,34 @@ class GatewayQueryTest {
     leader.commits.release();
 
     assertThat(rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void longAnswersThatWaitForACommitTakeOnlySoMuchMemoryAndLeaveRoomForShortOnes()
+      throws Exception {
+    Member leader = scene.leader(patient());
+    Record large = Record.newRecord(HOST, Type.NULL, DClass.IN, 60, new byte[60_000]);
+    leader.named.does((message, exchange) ->
+        exchange.answer(
+            Wire.parse(message).getQuestion().getType() == Type.NULL
+                ? answer(message, large)
+                : answer(message)));
+    byte[] asked = withEdns(query(7, HOST, Type.NULL), 1232).toWire();
+    int fit = ServerLimits.DEFAULT.inFlightBytes() / 4 / answer(asked, large).length;
+    leader.commits.hold();
+    for (int i = 0; i < fit; i++) {
+      scene.tcp(leader).send(asked);
+    }
+    await().until(() -> leader.commits.waiting() == fit);
+    Client client = scene.tcp(leader);
+
+    assertThat(Wire.why(client.ask(asked))).contains("too many long answers");
+    client.send(query(8, HOST, Type.A).toWire());
+    await().until(() -> leader.commits.waiting() == fit + 1);
+
+    leader.commits.release();
+    assertThat(rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+    await().until(() -> rcode(client.ask(asked)) == Rcode.NOERROR);
   }
 
   @Test

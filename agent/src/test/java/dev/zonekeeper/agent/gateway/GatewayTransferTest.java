@@ -186,6 +186,25 @@ class GatewayTransferTest {
     leader.commits.release();
   }
 
+  /** Each takes a connection at the leader's peer port, which heartbeats need, too. */
+  @Test
+  void aStandbyPassesOnNoMoreTransfersThanItWouldServe() throws Exception {
+    Member leader = scene.leader(patient());
+    Member standby = scene.standby(patient().withBounds(3, 10), leader);
+    leader.named.does(
+        (message, exchange) -> exchange.answer(answer(message, soa(5), address("a"), soa(5))));
+    leader.commits.hold();
+    for (int id = 1; id <= 4; id++) {
+      scene.tcp(standby).send(query(id, ZONE, Type.AXFR).toWire());
+    }
+    await().until(() -> leader.commits.waiting() == 3 && standby.queued("transfer") == 1);
+
+    byte[] tooMany = scene.tcp(standby).ask(query(5, ZONE, Type.AXFR).toWire());
+
+    assertThat(rcode(tooMany)).isEqualTo(Rcode.SERVFAIL);
+    leader.commits.release();
+  }
+
   @Test
   void whoReadsSlowlyAndHasTheMostTransfersMakesRoomWhenOthersWait() throws Exception {
     Member leader = scene.leader(patient().withBounds(3, 100));

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +62,21 @@ class JournalUpkeepTest {
     upkeep.look();
 
     assertThat(files.savedSerial(ZONE)).as("after few more").hasValue(serial);
+  }
+
+  @Test
+  void howeverLargeItsFileIsAZoneIsWrittenAfterFourMebibytesOfChanges() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    Files.write(files.file(ZONE), new byte[16 << 20], StandardOpenOption.APPEND);
+    addTexts(server, 'a', (4 << 20) / LONG_TEXT.length());
+    long serial = NamedFixture.serial(server, ZONE).orElseThrow();
+
+    upkeep.look();
+
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
   }
 
   @Test

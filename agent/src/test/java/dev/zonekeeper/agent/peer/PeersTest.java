@@ -127,6 +127,12 @@ class PeersTest {
     assertThat(forwarded.get()).isInstanceOf(IOException.class);
   }
 
+  /** A connection with too many answers under way is closed. */
+  @Test
+  void queriesOfClientsDoNotGoByTheConnectionOfTheirUpdates() throws Exception {
+    assertThat(peers.toAsk("old")).isSameAs(peers.toAsk("old")).isNotSameAs(peers.to("old"));
+  }
+
   @Test
   void whatIsSaidAmongMembersGoesOnWhoeverLeads() throws Exception {
     peers.ask("old", Map.of(), LONG);

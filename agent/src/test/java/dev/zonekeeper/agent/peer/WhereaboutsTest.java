@@ -45,4 +45,14 @@ final class WhereaboutsTest {
 
     assertThat(started(0).of("primary-1")).hasSize(1).isEqualTo(before);
   }
+
+  @Test
+  void a_member_is_found_that_only_others_have_read_of() {
+    Whereabouts missedIt = started(0);
+    assertThat(missedIt.of("primary-1")).isEmpty();
+
+    List<InetSocketAddress> known = started(0, 1).of("primary-1");
+
+    assertThat(missedIt.of("primary-1")).hasSize(1).isEqualTo(known);
+  }
 }

@@ -48,6 +48,17 @@ public final class ClusterWatch implements ClusterSource {
     }
   }
 
+  /**
+   * See {@link ClusterFile#edit}. The outcome is the last good content, whether an agent runs or
+   * not: one from before would ask for zones that were removed since.
+   */
+  public static ClusterFile edit(Path file, ClusterFile.Edit edit)
+      throws IOException, ConfigException {
+    ClusterFile next = ClusterFile.edit(file, edit);
+    next.replace(copy(file));
+    return next;
+  }
+
   /** In the same folder, for paths in it are relative. */
   private static Path copy(Path file) {
     return file.resolveSibling(file.getFileName() + ".last-good");

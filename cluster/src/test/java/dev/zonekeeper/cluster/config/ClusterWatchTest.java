@@ -62,6 +62,17 @@ class ClusterWatchTest {
     follower.join();
   }
 
+  @Test
+  void whatACommandHasWrittenWhileNoAgentRanIsTheLastGoodOne() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    ClusterWatch.edit(file, _ -> cluster("two"));
+
+    Files.writeString(file, "{");
+
+    assertThat(new ClusterWatch(file, OFTEN).current()).isEqualTo(cluster("two"));
+  }
+
   private static void follow(ClusterWatch watch, BlockingQueue<ClusterFile> heard) {
     try {
       watch.run(heard::add);
