@@ -3,6 +3,7 @@ package dev.zonekeeper.agent;
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.named.ExitReason;
+import dev.zonekeeper.agent.named.Hang;
 import dev.zonekeeper.agent.named.LoadErrors;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFailure;
@@ -33,10 +34,6 @@ final class NamedKeeper {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
   private static final Duration LEADER_GRACE = Duration.ofSeconds(1);
   private static final Duration FOLLOWER_GRACE = Duration.ofSeconds(5);
-
-  /** So much processor time within its grace, and a named is at work. */
-  private static final Duration WORK = Duration.ofMillis(100);
-
   private static final Duration AT_WORK_LIMIT = Duration.ofMinutes(2);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
@@ -321,23 +318,20 @@ final class NamedKeeper {
 
   /**
    * A leader has the time to hand over before its named is killed. A follower's may only be busy
-   * with transfers, and nobody waits for it: commits go on without a member that lags. One that
-   * works is left to it for a while: the next would begin with the same journal.
+   * with transfers, and nobody waits for it: commits go on without a member that lags.
    */
   private void killLater() throws InterruptedException {
-    long deadline = System.nanoTime() + AT_WORK_LIMIT.toNanos();
-    Duration before;
-    do {
-      before = processorTime();
-      Thread.sleep(role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
-      if (server.isStarting()
-          || probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Alive
-          || stopping) {
-        return;
-      }
-    } while (processorTime().minus(before).compareTo(WORK) > 0 && deadline - System.nanoTime() > 0);
-    LOG.warn("killing named, which does not answer");
-    server.kill();
+    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, AT_WORK_LIMIT)) {
+      LOG.warn("killing named, which does not answer");
+      server.kill();
+    }
+  }
+
+  private boolean isSilentAfterItsGrace() throws InterruptedException {
+    Thread.sleep(role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
+    return !server.isStarting()
+        && probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Silent
+        && !stopping;
   }
 
   private Duration processorTime() {

@@ -17,11 +17,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Small messages to a server on this machine, over UDP: named takes several times as many updates a
  * second over UDP as over TCP. On loopback nothing is lost as long as few messages are under way,
- * which is for the caller to see to. A message that is large, or whose ID is in use on every
- * socket, goes the other way.
+ * which is for the caller to see to. A message that is large, or whose answer may be, or whose ID
+ * is in use on every socket, goes the other way.
  */
 public final class LoopbackUdp implements Exchanger, AutoCloseable {
   private static final int LARGEST = 1400;
+
+  /**
+   * Of a zone's name, in octets: with no more, the answer to an update is within 512 whatever the
+   * key is called. One that is truncated cannot be had again without doing the update again.
+   */
+  private static final int LONGEST_NAME = 100;
+
   private static final int ANSWER_BUFFER = 65_535;
 
   /** So many IDs of a socket may be lost to messages without an answer before it is replaced. */
@@ -48,7 +55,7 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
   @Override
   public byte[] exchange(byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (message.length <= LARGEST && message.length >= DnsHeader.LENGTH) {
+    if (message.length <= LARGEST && message.length >= DnsHeader.LENGTH && !hasLongName(message)) {
       int id = DnsHeader.id(message);
       CompletableFuture<byte[]> answer = new CompletableFuture<>();
       for (int i = 0; i < lines.length; i++) {
@@ -86,6 +93,14 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
     } catch (ExecutionException e) {
       throw new OutcomeUnknownException(to + ": " + e.getCause().getMessage(), e);
     }
+  }
+
+  private static boolean hasLongName(byte[] message) {
+    int at = DnsHeader.LENGTH;
+    while (at < message.length && message[at] > 0) {
+      at += 1 + message[at];
+    }
+    return at - DnsHeader.LENGTH >= LONGEST_NAME;
   }
 
   private synchronized Line line(int at) throws NotSentException {

@@ -21,6 +21,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Update;
 
 class LoopbackUdpTest {
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -78,6 +80,17 @@ class LoopbackUdpTest {
     assertThat(udp.exchange(large, LONG)).isEqualTo(answer(large));
 
     assertThat(otherwise).containsExactly(large);
+  }
+
+  /** named would cut the answer, and a client that has asked over TCP would get it so. */
+  @Test
+  void soDoesAnUpdateOfAZoneWithALongName() throws Exception {
+    byte[] update = new Update(Name.fromString(("x".repeat(60) + ".").repeat(2))).toWire();
+    mayAnswer.release();
+
+    udp.exchange(update, LONG);
+
+    assertThat(otherwise).containsExactly(update);
   }
 
   @Test

@@ -1,0 +1,42 @@
+package dev.zonekeeper.agent.named;
+
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Tells a named that hangs from one that is silent because it works. That one is left to it for a
+ * while: the next would begin with the same journal.
+ */
+public final class Hang {
+  /** So much processor time within one look, and a named is at work. */
+  private static final Duration WORK = Duration.ofMillis(100);
+
+  /** Takes a second or more. */
+  @FunctionalInterface
+  public interface Look {
+    /** Whether named does not answer at its end. */
+    boolean isSilent() throws InterruptedException;
+  }
+
+  private Hang() {}
+
+  /**
+   * Looks until named answers, or it is to be killed.
+   *
+   * @param processorTime what named has used since its start
+   * @param limit for how long it may work without a word
+   */
+  public static boolean isOne(Look look, Supplier<Duration> processorTime, Duration limit)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    Duration before;
+    do {
+      before = processorTime.get();
+      if (!look.isSilent()) {
+        return false;
+      }
+    } while (processorTime.get().minus(before).compareTo(WORK) > 0
+        && deadline - System.nanoTime() > 0);
+    return true;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.zonekeeper.agent.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class HangTest {
+  private static final Duration LONG = Duration.ofMinutes(2);
+
+  private int looks;
+
+  private boolean isSilentFourTimes() {
+    return ++looks < 5;
+  }
+
+  @Test
+  void a_named_that_works_is_waited_for() throws Exception {
+    assertThat(Hang.isOne(this::isSilentFourTimes, () -> Duration.ofSeconds(looks), LONG))
+        .isFalse();
+  }
+
+  @Test
+  void one_that_does_next_to_nothing_is_not() throws Exception {
+    assertThat(Hang.isOne(this::isSilentFourTimes, () -> Duration.ofMillis(looks), LONG)).isTrue();
+  }
+
+  @Test
+  void nor_one_whose_time_is_over() throws Exception {
+    assertThat(Hang.isOne(this::isSilentFourTimes, () -> Duration.ofSeconds(looks), Duration.ZERO))
+        .isTrue();
+  }
+}
