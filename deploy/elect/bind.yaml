@@ -37,7 +37,6 @@ data:
   named.conf: |
     include "/etc/cold-key/update.key";
     options {
-      directory "/var/lib/named";
       pid-file none;
       session-keyfile none;
       listen-on port 10053 { any; };
@@ -46,26 +45,45 @@ data:
       dnssec-validation no;
     };
     controls {};
-    zone "example.com" { type primary; file "example.com"; allow-update { key "update"; }; };
+    # Not all types: named takes updates of SOA and CDS after which it cannot load the zone any more.
+    zone "example.com" {
+      type primary; file "example.com";
+      update-policy { grant update zonesub A AAAA CAA CNAME MX PTR SRV TXT; };
+    };
   example.com: |
     $TTL 300
     @ IN SOA ns hostmaster 1 3600 600 604800 300
     @ IN NS ns
     ns IN A 192.0.2.53
   start: |
+    # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
+    # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
     set -eu
+    shopt -s nullglob
     cd /var/lib/named
-    # The volume belongs to the newest leader. A node that was frozen may come back and not know it yet.
-    newest=$(cat term 2>/dev/null || true)
-    if [ "$ZONEKEEPER_TERM" -lt "${newest:-0}" ]; then
-      echo "the volume is that of term $newest; if the Lease was made anew since, delete the file term" >&2
+    last=$(printf '%s\n' term-* | cut -d- -f2 | sort -n | tail -n 1)
+    if [ "$ZONEKEEPER_TERM" -le "${last:-0}" ]; then
+      echo "the volume is that of term $last; if the Lease was made anew since, keep only term-$last, as term-0" >&2
       exit 1
     fi
-    echo "$ZONEKEEPER_TERM" >term.new
-    mv term.new term
-    [ -e example.com ] || cp /etc/cold/example.com .
+    new=new-$ZONEKEEPER_TERM
+    rm -rf "$new"
+    mkdir -p "$new/old"
+    for old in new-*; do [ "${old#*-}" -ge "$ZONEKEEPER_TERM" ] || mv "$old" "$new/old"; done
+    for old in term-*; do [ "${old#*-}" -ge "${last:-0}" ] || mv "$old" "$new/old"; done
+    rm -rf "$new/old"
+    if [ -n "$last" ]; then
+      cp "term-$last"/example.com* "$new"
+    elif [ -e example.com ]; then
+      cp example.com* "$new" # a zone that you have put on the volume
+    else
+      cp /etc/cold/example.com "$new"
+    fi
     # With a zone that cannot be loaded this replica ends, and another one tries.
-    named-checkconf -zj /etc/cold/named.conf
+    (cd "$new" && named-checkconf -zj /etc/cold/named.conf && sync ./* .)
+    mv -T "$new" "term-$ZONEKEEPER_TERM"
+    sync .
+    cd "term-$ZONEKEEPER_TERM"
     exec named -f -g -c /etc/cold/named.conf
 ---
 apiVersion: apps/v1

@@ -1,0 +1,134 @@
+package dev.zonekeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.zonekeeper.dns.TsigKey;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the leaders of deploy/elect/bind.yaml do to their volume, with terms given by hand. */
+final class ColdStandbyTest {
+  private static final String ADDRESS = "192.0.2.1";
+
+  @TempDir private Path folder;
+  private Path volume;
+  private Path key;
+  private JsonNode files;
+
+  @BeforeEach
+  void aVolume() throws IOException {
+    volume = Files.createDirectory(folder.resolve("volume"));
+    key = folder.resolve("update.key");
+    TsigKey.generate("update", new SecureRandom()).write(key);
+    String manifest = Files.readString(Repository.root().resolve("deploy/elect/bind.yaml"));
+    for (String one : manifest.split("\n---\n", -1)) {
+      if (one.contains("kind: ConfigMap")) {
+        files = new YAMLMapper().readTree(one).get("data");
+      }
+    }
+  }
+
+  @Test
+  void a_named_that_wakes_up_late_harms_nothing_of_the_next_one() throws IOException {
+    try (Leader frozen = new Leader(1).serving()) {
+      frozen.add("first.example.com A " + ADDRESS).expect(0);
+      try (Leader next = new Leader(2).serving()) {
+        next.add("second.example.com A " + ADDRESS).expect(0);
+        frozen.add("late.example.com A " + ADDRESS).expect(0);
+        next.add("third.example.com A " + ADDRESS).expect(0);
+      }
+    }
+
+    try (Leader last = new Leader(3).serving()) {
+      for (String name : List.of("first", "second", "third")) {
+        assertThat(Answers.at(last.address, name + ".example.com", "A")).containsExactly(ADDRESS);
+      }
+    }
+    assertThat(volume.toFile().list()).containsExactlyInAnyOrder("term-2", "term-3");
+  }
+
+  @Test
+  void an_older_term_is_refused() throws IOException {
+    new Leader(10).serving().close();
+
+    try (Leader late = new Leader(9)) {
+      late.awaitLine("keep only term-10, as term-0");
+    }
+  }
+
+  @Test
+  void so_is_an_update_after_which_the_zone_could_not_be_loaded() throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      assertThat(leader.add("example.com CDS 1 13 2 " + "ab".repeat(32)).err()).contains("REFUSED");
+    }
+  }
+
+  @Test
+  void half_a_copy_counts_for_nothing() throws IOException {
+    Files.createFile(Files.createDirectory(volume.resolve("new-1")).resolve("example.com"));
+
+    new Leader(2).serving().close();
+
+    assertThat(volume.toFile().list()).containsExactly("term-2");
+  }
+
+  private final class Leader implements AutoCloseable {
+    private final InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.block(1));
+    private final Daemon start;
+
+    Leader(int term) throws IOException {
+      Path etc = Files.createDirectory(folder.resolve("etc-" + term));
+      for (Map.Entry<String, JsonNode> file : files.properties()) {
+        Files.writeString(
+            etc.resolve(file.getKey()),
+            file.getValue()
+                .asText()
+                .replace("10053", "" + address.getPort())
+                .replace("/etc/cold-key/update.key", key.toString())
+                .replace("/etc/cold", etc.toString())
+                .replace("/var/lib/named", volume.toString()));
+      }
+      start =
+          Daemon.start(
+              etc,
+              Map.of("ZONEKEEPER_TERM", "" + term),
+              List.of("bash", etc.resolve("start").toString()));
+    }
+
+    Leader serving() {
+      awaitLine(" running");
+      return this;
+    }
+
+    void awaitLine(String end) {
+      await()
+          .atMost(LocalCluster.HEALING)
+          .untilAsserted(() -> assertThat(start.log()).anyMatch(line -> line.endsWith(end)));
+    }
+
+    Program.Outcome add(String record) {
+      String script =
+          "server 127.0.0.1 %d\nzone example.com\nttl 60\nupdate add %s\nsend\n"
+              .formatted(address.getPort(), record);
+      return Program.of("nsupdate", "-k", key.toString()).reading(script).run();
+    }
+
+    @Override
+    public void close() {
+      start.close();
+    }
+  }
+}
