@@ -55,8 +55,9 @@ start_controllers() {
     --node-monitor-grace-period 20s --node-monitor-period 2s
 }
 
+# It ends when it finds its cache wrong, as after an API server that was away, and counts on being started again.
 start_scheduler() {
-  start scheduler control "$(program kube-scheduler)" \
+  start scheduler control bash -c 'while :; do "$@"; sleep 1; done' again "$(program kube-scheduler)" \
     --kubeconfig "$state/keys/scheduler.kubeconfig" --leader-elect=false \
     --bind-address "$control_address" --cert-dir "$state/scheduler"
 }

@@ -782,11 +782,11 @@ spec:
                 properties:
                   heartbeatMillis:
                     maximum: 3600000
-                    minimum: 1
+                    minimum: 100
                     type: integer
                   heartbeatsMissed:
                     maximum: 1000
-                    minimum: 1
+                    minimum: 2
                     type: integer
                   leaseMillis:
                     maximum: 3600000
@@ -794,11 +794,11 @@ spec:
                     type: integer
                   renewMillis:
                     maximum: 3600000
-                    minimum: 1
+                    minimum: 100
                     type: integer
                   syncTimeoutMillis:
                     maximum: 3600000
-                    minimum: 1
+                    minimum: 100
                     type: integer
                   writeHoldMillis:
                     maximum: 3600000

@@ -286,6 +286,9 @@ spec:
                 items:
                   type: string
                 type: array
+              digests:
+                description: "Digests of the declared records in these sets: only those go with their resources."
+                type: string
               imported:
                 description: Whether the content of importFrom is in the zone.
                 type: boolean
@@ -300,6 +303,9 @@ spec:
                 type: integer
               server:
                 description: "The address of the server that has them, where somebody else runs it."
+                type: string
+              zoneId:
+                description: The id of an earlier resource's zone that this one goes on with.
                 type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.kubernetes.ApiServer;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -107,6 +111,51 @@ class DeclaredClustersTest {
     operator.apply(zone("short", ""));
     operator.awaitReason("DNSZone", "short", "Served");
     member.awaitAnswer("www.short.example", "A");
+  }
+
+  /** As a prune does it: each by a request of its own, and each is looked at by itself. */
+  @Test
+  void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records() {
+    List<String> names = IntStream.range(0, 12).mapToObj(i -> "pruned" + i).toList();
+    names.forEach(name -> operator.apply(zone(name, ""), address(name)));
+    names.forEach(name -> operator.awaitReason("ARecord", name, "Published"));
+
+    names.forEach(name -> operator.delete("DNSZone", name));
+
+    names.forEach(name -> operator.awaitGone("DNSZone", name));
+    operator.apply(zone("after", ""));
+    operator.awaitReason("DNSZone", "after", "Served");
+    for (String name : names) {
+      member.awaitAnswer("www." + name + ".example", "A", "192.0.2.1");
+    }
+  }
+
+  /** As after a restore from a backup; the manifest in Git has no such annotation. */
+  @Test
+  void a_zone_goes_on_with_one_that_was_left_behind_also_when_its_annotation_is_gone() {
+    operator.apply(zone("heir", ""));
+    operator.awaitReason("DNSZone", "heir", "Served");
+    String id = operator.get("DNSZone", "heir").at("/metadata/uid").asText().replace("-", "");
+    operator.stop();
+    var _ =
+        operator
+            .client()
+            .genericKubernetesResources("zonekeeper.dev/v1alpha1", "DNSZone")
+            .inNamespace(NAMESPACE)
+            .withName("heir")
+            .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    operator.delete("DNSZone", "heir");
+    operator.start();
+    operator.apply(
+        zone("heir", "")
+            .replace(
+                "{name: heir}",
+                "{name: heir, annotations: {zonekeeper.dev/zone-id: '%s'}}".formatted(id)));
+    operator.awaitReason("DNSZone", "heir", "Served");
+
+    operator.apply(zone("heir", ""), address("heir"));
+
+    operator.awaitReason("ARecord", "heir", "Published");
   }
 
   @Test

@@ -117,6 +117,18 @@ class DeclaredKeysTest {
     assertThat(add(key, ZONE, "two.lab", "A")).contains(REFUSED);
   }
 
+  /** named would refuse them as they are, and take no new right in the zone from then on. */
+  @Test
+  void names_with_a_slash_and_types_by_number_are_rights_like_others() {
+    UpdateKey key =
+        key("odd", "grants: [{zoneRef: example, subdomains: [0/25], types: [TYPE16, HTTPS]}]");
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(add(key, ZONE, "one.0/25", "TXT")).contains(DONE));
+    assertThat(add(key, ZONE, "one.0", "TXT")).contains(REFUSED);
+  }
+
   @Test
   void a_key_that_is_deleted_is_refused_and_what_it_wrote_stays() {
     UpdateKey key = key("gone", "grants: [{zoneRef: example}]");

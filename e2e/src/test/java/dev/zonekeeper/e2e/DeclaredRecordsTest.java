@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -213,6 +214,75 @@ class DeclaredRecordsTest {
     assertThat(server.ask("late.example.com", "A")).containsExactly("192.0.2.1");
     operator.start();
     awaitAnswer("late.example.com", "A");
+  }
+
+  /** The name was handed over to DHCP, say. */
+  @Test
+  void what_others_write_at_its_name_meanwhile_stays() {
+    operator.apply(record("ARecord", "handed", "name: handed, ipv4Addresses: [192.0.2.1]"));
+    operator.awaitReason("ARecord", "handed", "Published");
+    operator.stop();
+    operator.delete("ARecord", "handed");
+    server.update(ZONE, "update add handed.example.com 60 A 198.51.100.7");
+    operator.start();
+    awaitAnswer("handed.example.com", "A", "198.51.100.7");
+  }
+
+  @Test
+  void a_mistake_that_changes_a_records_type_takes_nothing_away_when_an_operator_begins() {
+    String values = "name: retyped, values: [192.0.2.9], type: ";
+    operator.apply(record("DNSRecordSet", "retyped", values + "A"));
+    operator.awaitReason("DNSRecordSet", "retyped", "Published");
+    operator.stop();
+    operator.apply(record("DNSRecordSet", "retyped", values + "AAAA"));
+    operator.start();
+    operator.awaitReason("DNSRecordSet", "retyped", "InvalidRecord");
+
+    assertThat(server.ask("retyped.example.com", "A")).containsExactly("192.0.2.9");
+
+    operator.delete("DNSRecordSet", "retyped");
+    awaitAnswer("retyped.example.com", "A");
+  }
+
+  @Test
+  void a_set_that_no_update_has_room_for_keeps_no_other_record_out() {
+    for (String part : List.of("a", "b")) {
+      String text =
+          IntStream.range(0, 10)
+              .mapToObj(i -> "'" + (part + i).repeat(1750) + "'")
+              .collect(Collectors.joining(", "));
+      operator.apply(record("TXTRecord", "huge-" + part, "name: huge, text: [%s]".formatted(text)));
+    }
+    operator.apply(record("ARecord", "small", "name: small, ipv4Addresses: [192.0.2.1]"));
+
+    operator.awaitReason("TXTRecord", "huge-b", "Refused");
+    operator.awaitReason("ARecord", "small", "Published");
+    operator.delete("TXTRecord", "huge-a");
+    operator.delete("TXTRecord", "huge-b");
+  }
+
+  /** Whoever may make a Secret can make this one. */
+  @Test
+  void whatever_the_api_server_takes_can_be_read() {
+    String fields = "{\"f:a\":".repeat(9000) + "{\"f:%s\":{}}" + "}".repeat(9000);
+    String secrets = "/api/v1/namespaces/records/secrets";
+    String secret =
+        """
+        {"metadata": {"name": "deep", "labels": {"zonekeeper.dev/update-key": "none"}, "managedFields": [
+          {"manager": "m", "operation": "Update", "apiVersion": "v1", "fieldsType": "FieldsV1", "fieldsV1": %s}]}}
+        """
+            .formatted(fields.formatted("x".repeat(60_000)));
+    assertThat(operator.client().raw(secrets, "POST", secret)).contains("f:xxx");
+    try {
+      operator.apply(record("ARecord", "watched", "name: watched, ipv4Addresses: [192.0.2.1]"));
+      operator.awaitReason("ARecord", "watched", "Published");
+      operator.stop();
+      operator.start();
+      operator.apply(record("ARecord", "listed", "name: listed, ipv4Addresses: [192.0.2.1]"));
+      operator.awaitReason("ARecord", "listed", "Published");
+    } finally {
+      String _ = operator.client().raw(secrets + "/deep", "DELETE", null);
+    }
   }
 
   @Test

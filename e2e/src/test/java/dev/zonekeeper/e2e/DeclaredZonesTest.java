@@ -252,6 +252,7 @@ class DeclaredZonesTest {
           DNSZone        | zoneName: a.example, clusterRef: 'a/b'                   | spec.clusterRef
           UpdateKey      | grants: [{zoneRef: a, types: ['ANY; };']}]               | types
           UpdateKey      | grants: [{zoneRef: a, names: ['x. ANY; grant y']}]       | names
+          Bind9Cluster   | timing: {heartbeatMillis: 50}                            | heartbeatMillis
           """)
   void an_evil_value_is_refused_with_the_name_of_its_field(String kind, String spec, String words) {
     assertThat(operator.refusal(manifest(kind, "evil", spec))).contains(words);

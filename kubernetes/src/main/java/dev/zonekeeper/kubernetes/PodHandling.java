@@ -138,7 +138,7 @@ public final class PodHandling {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     String what = "run \"" + script + "\" in pod " + pod;
-    int exit =
+    Integer exit =
         api.call(
             what,
             EXEC,
@@ -153,6 +153,9 @@ public final class PodHandling {
                 return running.exitCode().get(EXEC.toSeconds(), TimeUnit.SECONDS);
               }
             });
+    if (exit == null) {
+      throw new IOException("cannot " + what + ": the connection ended before the script did");
+    }
     if (exit != 0) {
       throw new IOException(
           "cannot %s: exit code %d: %s"

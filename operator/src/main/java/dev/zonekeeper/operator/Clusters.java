@@ -30,10 +30,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -61,6 +63,7 @@ final class Clusters {
   private final Api api;
   private final Followers followers;
   private final LeftOver leftOver;
+  private final Deletions deletions;
   private final KeySecrets keys;
   private final boolean isAllSeen;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
@@ -92,9 +95,11 @@ final class Clusters {
       Api api,
       Followers followers,
       LeftOver leftOver,
+      Deletions deletions,
       boolean isAllSeen) {
     this.followers = followers;
     this.leftOver = leftOver;
+    this.deletions = deletions;
     this.keys = new KeySecrets(client);
     this.isAllSeen = isAllSeen;
     this.resources = resources;
@@ -269,7 +274,7 @@ final class Clusters {
     String anew = ANEW + left.get().substring(0, ANEW_DIGITS);
     if (annotation(zone).equals(Optional.of(anew))) {
       LOG.info("{} was made for a resource that is gone; it is taken away", name);
-      cluster.withoutZone(name, left.get());
+      cluster.withoutZones(Map.of(name, left.get()));
       return;
     }
     throw new NotReady(
@@ -336,14 +341,33 @@ final class Clusters {
     }
     try {
       ClusterWishes cluster = wishes(place);
-      if (cluster.owner(name, id(zone)) == Owner.CLUSTER) {
+      Owner owner = cluster.owner(name, id(zone));
+      if (owner == Owner.CLUSTER) {
         return Optional.of(new NameServer(updates(place), Optional.of(cluster.key())));
       }
-      cluster.withoutZone(name, id(zone));
+      Map<Name, String> ids = new HashMap<>();
+      if (owner == Owner.THIS) {
+        List<DnsZone> others = goingFrom(place, cluster);
+        deletions.checkAreAll(Stream.concat(Stream.of(zone), others.stream()).toList());
+        others.forEach(other -> ids.put(ZoneClaims.name(other), id(other)));
+      }
+      ids.put(name, id(zone));
+      cluster.withoutZones(ids);
       return Optional.empty();
     } catch (ConfigException no) {
       throw new IOException(no.getMessage(), no);
     }
+  }
+
+  /** Those that are being deleted, and still have their zones there. */
+  private List<DnsZone> goingFrom(Place place, ClusterWishes cluster)
+      throws IOException, ConfigException {
+    Set<String> there = cluster.ids();
+    return resources
+        .all(DnsZone.class)
+        .filter(zone -> zone.isMarkedForDeletion() && placeWas(zone).equals(Optional.of(place)))
+        .filter(zone -> there.contains(id(zone)))
+        .toList();
   }
 
   /** Whether it names another resource's zone as its own. */
@@ -380,9 +404,14 @@ final class Clusters {
 
   /** A zone that is made again is another one, and begins without the data of the first. */
   private static String id(DnsZone zone) {
+    return inheritedId(zone).orElseGet(() -> zone.getMetadata().getUid().replace("-", ""));
+  }
+
+  /** That of another resource's zone which it goes on with, also when the annotation is gone. */
+  static Optional<String> inheritedId(DnsZone zone) {
     return annotation(zone)
-        .filter(ClusterWishes::isOfResource)
-        .orElseGet(() -> zone.getMetadata().getUid().replace("-", ""));
+        .or(() -> Optional.ofNullable(zone.getStatus()).map(DnsZoneStatus::zoneId))
+        .filter(ClusterWishes::isOfResource);
   }
 
   /**

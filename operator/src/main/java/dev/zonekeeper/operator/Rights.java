@@ -8,6 +8,8 @@ import dev.zonekeeper.operator.resource.UpdateKeySpec.Grant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
@@ -17,6 +19,15 @@ final class Rights {
 
   /** A key without a rule for any zone would transfer all of them. The root is in no zone here. */
   private static final String NOTHING = "name . TXT";
+
+  /** To each version. */
+  private static final Set<String> KNOWN_TO_BIND =
+      Set.of(
+          "A", "AAAA", "ANY", "CAA", "CNAME", "DHCID", "DS", "MX", "NS", "PTR", "SOA", "SRV",
+          "TXT");
+
+  /** What ends a word in named.conf, whether a backslash stands before it or not. */
+  private static final Pattern ODD = Pattern.compile("\\\\?([/;{}\"'#!])");
 
   private Rights() {}
 
@@ -48,12 +59,7 @@ final class Rights {
       return List.of(new ClusterFile.Grant(zone, NOTHING));
     }
     Use use = client.map(Rights::use).orElse(ANY);
-    List<String> types = orElse(grant.types(), use.types);
-    for (String type : types) {
-      if (Type.value(type, true) < 0) {
-        throw new IllegalArgumentException("grants: types: " + type + " is unknown");
-      }
-    }
+    List<String> types = orElse(grant.types(), use.types).stream().map(Rights::type).toList();
     String ofTypes = types.isEmpty() ? "ANY" : String.join(" ", types);
     List<String> subdomains = orElse(grant.subdomains(), List.of());
     List<String> names =
@@ -61,13 +67,28 @@ final class Rights {
             ? List.of()
             : orElse(grant.names(), use.names);
     List<String> rules = new ArrayList<>();
-    names.forEach(name -> rules.add("name %s %s".formatted(Claim.owner(name, zone), ofTypes)));
-    subdomains.forEach(
-        name -> rules.add("subdomain %s %s".formatted(Claim.owner(name, zone), ofTypes)));
+    names.forEach(name -> rules.add("name %s %s".formatted(owner(name, zone), ofTypes)));
+    subdomains.forEach(name -> rules.add("subdomain %s %s".formatted(owner(name, zone), ofTypes)));
     if (rules.isEmpty()) {
       rules.add("zonesub " + ofTypes);
     }
     return rules.stream().map(rule -> new ClusterFile.Grant(zone, rule)).toList();
+  }
+
+  /** A rule that named refuses would keep all new rights out of its zone. */
+  private static String type(String text) {
+    int type = Type.value(text, true);
+    if (type < 0) {
+      throw new IllegalArgumentException("grants: types: " + text + " is unknown");
+    }
+    String name = Type.string(type);
+    return KNOWN_TO_BIND.contains(name) ? name : "TYPE" + type;
+  }
+
+  /** The same of names, such as those of RFC 2317. */
+  private static String owner(String name, Name zone) {
+    return ODD.matcher(Claim.owner(name, zone).toString())
+        .replaceAll(odd -> "\\\\%03d".formatted((int) odd.group(1).charAt(0)));
   }
 
   /** Whether the key may transfer its zones. */

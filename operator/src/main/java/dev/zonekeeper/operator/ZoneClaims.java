@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.ReverseMap;
@@ -111,13 +110,13 @@ record ZoneClaims(
    * was about stays as it is.
    */
   Declared declared(Name zone, ZoneContent content) {
-    Set<SetKey> nobodys = new HashSet<>(content.kept());
+    Set<SetKey> nobodys = new HashSet<>(content.kept().sets());
     claims.forEach(claim -> nobodys.remove(claim.key()));
     Set<SetKey> doubtful = new HashSet<>(unclear);
     for (DnsRecord<?> record : records) {
       String by = by(record);
       if (unreadable.containsKey(by) && wasAnother(record)) {
-        doubtful.addAll(content.partOf(by, () -> key(zone, record).orElse(nobodys)));
+        doubtful.addAll(content.partOf(by, () -> mayHaveHad(zone, record, nobodys)));
       }
     }
     return Declared.of(zone, claims, doubtful);
@@ -128,11 +127,15 @@ record ZoneClaims(
     return record.getMetadata().getGeneration() > 1;
   }
 
-  private static Optional<Set<SetKey>> key(Name zone, DnsRecord<?> record) {
+  /** Its name or type may have changed with the mistake. */
+  private static Set<SetKey> mayHaveHad(Name zone, DnsRecord<?> record, Set<SetKey> nobodys) {
     try {
-      return Optional.of(Set.of(Claim.key(zone, record.getSpec().name(), record.getSpec().type())));
+      SetKey key = Claim.key(zone, record.getSpec().name(), record.getSpec().type());
+      Set<SetKey> keys = new HashSet<>(nobodys.contains(key) ? Set.of() : nobodys);
+      keys.add(key);
+      return keys;
     } catch (IllegalArgumentException unknown) {
-      return Optional.empty();
+      return nobodys;
     }
   }
 

@@ -3,6 +3,7 @@ package dev.zonekeeper.operator;
 import dev.zonekeeper.operator.content.Declared;
 import dev.zonekeeper.operator.content.Difference;
 import dev.zonekeeper.operator.content.Difference.Change;
+import dev.zonekeeper.operator.content.Kept;
 import dev.zonekeeper.operator.content.Refusal;
 import dev.zonekeeper.operator.content.SetKey;
 import dev.zonekeeper.operator.content.ZoneCopy;
@@ -34,7 +35,7 @@ final class ZoneContent {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   private final Name zone;
-  private Set<SetKey> kept;
+  private Kept kept;
   private Optional<ZoneCopy> copy = Optional.empty();
   private Declared last;
   private List<Change> unsure = List.of();
@@ -81,9 +82,9 @@ final class ZoneContent {
    *
    * @param kept what was kept as declared before, by this operator or the one before
    */
-  ZoneContent(Name zone, Set<SetKey> kept) {
+  ZoneContent(Name zone, Kept kept) {
     this.zone = zone;
-    this.kept = Set.copyOf(kept);
+    this.kept = kept;
   }
 
   Name zone() {
@@ -117,7 +118,7 @@ final class ZoneContent {
   }
 
   /** The record sets that are kept as they are declared. */
-  Set<SetKey> kept() {
+  Kept kept() {
     return kept;
   }
 
@@ -127,7 +128,7 @@ final class ZoneContent {
    * @param note writes down what is going to be kept, before the first of it is in the zone: else
    *     nobody would know whose it is, should this process end now
    */
-  Outcome bring(NameServer at, Goal goal, Consumer<Set<SetKey>> note) throws ServerFailure {
+  Outcome bring(NameServer at, Goal goal, Consumer<Kept> note) throws ServerFailure {
     server = at;
     Declared declared = goal.declared;
     ZoneCopy now = now(declared);
@@ -144,16 +145,15 @@ final class ZoneContent {
         difference.changes().stream().filter(one -> !refused.containsKey(one.key())).toList();
     Set<SetKey> next = new HashSet<>(declared.sets().keySet());
     next.removeAll(difference.inTheWay().keySet());
-    declared.inDoubt().stream().filter(kept::contains).forEach(next::add);
-    Set<SetKey> before = kept;
+    Set<SetKey> before = kept.sets();
+    declared.inDoubt().stream().filter(before::contains).forEach(next::add);
     List<SetKey> repaired = List.of();
     long serialNow = now.soa().getSerial();
     if (!changes.isEmpty() || soa.isPresent()) {
-      if (!kept.containsAll(next)) {
-        Set<SetKey> both = new HashSet<>(kept);
-        both.addAll(next);
+      Kept both = kept.and(kept.next(next, declared, _ -> false, now));
+      if (!both.equals(kept)) {
         note.accept(both);
-        kept = Set.copyOf(both);
+        kept = both;
       }
       copy = Optional.empty();
       serial = -1;
@@ -183,7 +183,12 @@ final class ZoneContent {
         }
       }
     }
-    kept = Set.copyOf(next);
+    kept =
+        kept.next(
+            next,
+            declared,
+            key -> refused.containsKey(key) || declared.inDoubt().contains(key),
+            now);
     last = declared;
     remember(declared);
     Map<SetKey, Refusal> notThere = new HashMap<>(refused);
@@ -193,16 +198,14 @@ final class ZoneContent {
 
   /** A set that was sent without an answer, and is not there, may be somebody else's by now. */
   private void disown(ZoneCopy now) {
-    Set<SetKey> left = new HashSet<>(kept);
-    unsure.stream().filter(one -> !now.has(one)).map(Change::key).forEach(left::remove);
-    kept = Set.copyOf(left);
+    kept = kept.without(unsure.stream().filter(one -> !now.has(one)).map(Change::key).toList());
     unsure = List.of();
   }
 
   /** What the zone has at all names that matter, as it was when its serial was last another one. */
   private ZoneCopy now(Declared declared) throws ServerFailure {
     Set<Name> names = new HashSet<>(declared.names());
-    kept.forEach(key -> names.add(key.name()));
+    kept.sets().forEach(key -> names.add(key.name()));
     names.add(zone);
     if (isDoubted || copy.isEmpty() || !copy.get().covers(names)) {
       isDoubted = false;

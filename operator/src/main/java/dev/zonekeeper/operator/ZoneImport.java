@@ -3,6 +3,7 @@ package dev.zonekeeper.operator;
 import dev.zonekeeper.operator.content.Claim;
 import dev.zonekeeper.operator.content.Declared;
 import dev.zonekeeper.operator.content.Difference;
+import dev.zonekeeper.operator.content.Kept;
 import dev.zonekeeper.operator.content.Refusal;
 import dev.zonekeeper.operator.content.Room;
 import dev.zonekeeper.operator.content.SetKey;
@@ -74,7 +75,7 @@ final class ZoneImport {
       // What is refused may be wanted when more is there: a mail server's address, for instance.
       before = refused.isEmpty() ? Integer.MAX_VALUE : refused.size();
       Difference left =
-          Difference.of(name, declared, Set.of(), _ -> true, to.copy(name, declared.names()));
+          Difference.of(name, declared, Kept.NOTHING, _ -> true, to.copy(name, declared.names()));
       refused.clear();
       refused.putAll(left.inTheWay());
       refused.putAll(Delivery.send(to, name, left.changes(), head));

@@ -5,6 +5,7 @@ import dev.zonekeeper.operator.Verdicts.Verdict;
 import dev.zonekeeper.operator.ZoneContent.Goal;
 import dev.zonekeeper.operator.ZoneContent.Outcome;
 import dev.zonekeeper.operator.content.Declared;
+import dev.zonekeeper.operator.content.Kept;
 import dev.zonekeeper.operator.content.Refusal;
 import dev.zonekeeper.operator.content.SetKey;
 import dev.zonekeeper.operator.resource.Bind9Instance;
@@ -194,8 +195,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     if (!target.place().path().equals(status(zone).cluster())
         || !target.address().equals(Optional.ofNullable(server))) {
       Boolean imported = target.isOld() ? Boolean.TRUE : status(zone).imported();
-      DnsZoneStatus there =
-          at(zone, target, imported, isElsewhereNow ? null : status(zone).declared());
+      DnsZoneStatus there = at(zone, target, imported, isElsewhereNow ? Kept.NOTHING : kept(zone));
       if (target.address().isPresent() && server == null) {
         zone.setStatus(there); // nothing is made there: it is written down with the first record
       } else {
@@ -220,7 +220,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
               target.server(),
               new Goal(
                   declared, takesOver(claims, declared), soa -> ZoneHead.next(zone.getSpec(), soa)),
-              kept -> note(zone, context, at(zone, target, isImported, words(kept))));
+              kept -> note(zone, context, at(zone, target, isImported, kept)));
       Map<String, Refusal> refused = refused(claims, declared, outcome);
       judge(zone, claims, refused);
       serials.watch(zone.getMetadata().getUid(), content, () -> resources.ring(zone));
@@ -292,7 +292,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         zone.getSpec().importFrom().server() == null
             ? imports.bring(zone, name, target.server())
             : importing.with(zone, () -> imports.bring(zone, name, target.server()));
-    note(zone, context, at(zone, target, true, status(zone).declared()));
+    note(zone, context, at(zone, target, true, kept(zone)));
     if (refused.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
     } else {
@@ -309,24 +309,16 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   /** Never null. */
   private static DnsZoneStatus status(DnsZone zone) {
     return zone.getStatus() == null
-        ? new DnsZoneStatus(null, null, null, null, null, null, null, null)
+        ? new DnsZoneStatus(null, null, null, null, null, null, null, null, null, null)
         : zone.getStatus();
   }
 
-  private static Set<SetKey> kept(DnsZone zone) {
-    List<String> declared = status(zone).declared();
-    return declared == null
-        ? Set.of()
-        : declared.stream().map(SetKey::parse).collect(Collectors.toSet());
-  }
-
-  private static List<String> words(Set<SetKey> kept) {
-    return kept.stream().sorted().map(SetKey::toString).toList();
+  private static Kept kept(DnsZone zone) {
+    return Kept.parse(status(zone).declared(), status(zone).digests());
   }
 
   /** All other fields stay as they are: what is not said again would be gone. */
-  private static DnsZoneStatus at(
-      DnsZone zone, Target target, Boolean imported, List<String> declared) {
+  private static DnsZoneStatus at(DnsZone zone, Target target, Boolean imported, Kept kept) {
     DnsZoneStatus now = status(zone);
     return new DnsZoneStatus(
         now.conditions(),
@@ -335,8 +327,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         now.serial(),
         now.recordsCount(),
         imported,
-        declared,
-        target.address().orElse(null));
+        kept.setsInWords(),
+        kept.digestsInWords(),
+        target.address().orElse(null),
+        Clusters.inheritedId(zone).orElse(null));
   }
 
   /** Writes down what must be known to whoever comes after this process. */
@@ -424,8 +418,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             isNews ? Long.valueOf(seen.serial) : before.serial(),
             seen.records,
             isImported,
-            words(content.kept()),
-            target.address().orElse(null));
+            content.kept().setsInWords(),
+            content.kept().digestsInWords(),
+            target.address().orElse(null),
+            Clusters.inheritedId(zone).orElse(null));
     return statuses.next(zone, next);
   }
 
@@ -443,8 +439,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             before.serial(),
             before.recordsCount(),
             before.imported(),
-            content == null ? before.declared() : words(content.kept()),
-            before.server());
+            content == null ? before.declared() : content.kept().setsInWords(),
+            content == null ? before.digests() : content.kept().digestsInWords(),
+            before.server(),
+            before.zoneId());
     return statuses.next(zone, next).rescheduleAfter(pause);
   }
 

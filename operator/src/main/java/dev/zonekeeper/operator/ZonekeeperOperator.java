@@ -1,6 +1,8 @@
 package dev.zonekeeper.operator;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.zonekeeper.kubernetes.Api;
@@ -84,6 +86,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             api,
             followers,
             new LeftOver(events, clock),
+            new Deletions(clock),
             settings.watched().isEmpty());
 
     Statuses statuses = new Statuses(events);
@@ -136,8 +139,18 @@ public final class ZonekeeperOperator implements AutoCloseable {
    * no value may keep a resource from being read, or none of its kind is.
    */
   private static KubernetesClient client(Config config) {
+    JsonFactory unbounded = // the API server has its own bounds, and wider ones
+        JsonFactory.builder()
+            .streamReadConstraints(
+                StreamReadConstraints.builder()
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
     ObjectMapper json =
-        new ObjectMapper()
+        new ObjectMapper(unbounded)
             .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false)
             .addMixIn(Quantity.class, AnyQuantity.class)
             .addMixIn(ObjectMeta.class, WithoutManagedFields.class);

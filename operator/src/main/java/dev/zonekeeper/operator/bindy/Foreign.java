@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,12 @@ import java.util.TreeSet;
  * refuse. Which fields were read is noted, so that the others can be named.
  */
 final class Foreign {
+  /** The oldest first; two of one second by their names. */
+  static final Comparator<Foreign> BY_AGE =
+      Comparator.<Foreign, String>comparing(
+              one -> String.valueOf(one.resource.getMetadata().getCreationTimestamp()))
+          .thenComparing(Foreign::name);
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final GenericKubernetesResource resource;

@@ -345,7 +345,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
         all.stream()
             .filter(one -> one.kind().equals("DNSZone"))
             .filter(one -> one.name().equals(named) || zoneName(one).equals(named))
-            .findFirst()
+            .min(Foreign.BY_AGE) // a younger one of the same zone is refused
             .ifPresent(one -> labels.put(ZONE, one.name()));
       }
       ObjectNode manifest = manifest(record.kind(), namespace, record.name(), labels);

@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
@@ -24,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
@@ -138,6 +141,11 @@ public final class ClusterWishes {
   /** The id of the resource that a zone was made for; empty: of none. */
   public Optional<String> idOf(Name zone) throws IOException, ConfigException {
     return added(zone).flatMap(ClusterFile.Zone::id).filter(ClusterWishes::isOfResource);
+  }
+
+  /** Those of all zones that are asked for here. */
+  public Set<String> ids() throws IOException, ConfigException {
+    return now().zones().stream().flatMap(zone -> zone.id().stream()).collect(Collectors.toSet());
   }
 
   /** The ids of the resources that zones above this name were made for. */
@@ -325,25 +333,28 @@ public final class ClusterWishes {
   }
 
   /**
-   * Takes the wish for a zone back that this resource has made, and all rights to it with it: the
-   * next who has a zone of that name is somebody else.
+   * Takes the wishes for zones back, and all rights to them: the next who has a zone of such a name
+   * is somebody else.
+   *
+   * @param ids of the resources that have made them; a zone with another one stays
    */
-  public void withoutZone(Name zone, String id) throws IOException, ConfigException {
+  public void withoutZones(Map<Name, String> ids) throws IOException, ConfigException {
     request(now -> {
-      Predicate<ClusterFile.Zone> isIt = named(zone).and(one -> one.id().equals(Optional.of(id)));
-      if (now.zones().stream().noneMatch(isIt)) {
-        return now;
-      }
+      Set<Name> gone =
+          now.zones().stream()
+              .filter(one -> one.id().filter(id -> id.equals(ids.get(one.name()))).isPresent())
+              .map(ClusterFile.Zone::name)
+              .collect(Collectors.toSet());
       return new Additions(
-          now.zones().stream().filter(isIt.negate()).toList(),
-          now.keys().stream().map(key -> without(key, zone)).toList());
+          now.zones().stream().filter(one -> !gone.contains(one.name())).toList(),
+          now.keys().stream().map(key -> without(key, gone)).toList());
     });
   }
 
   /** Who may transfer and has no zone may transfer all: that must not come of it. */
-  private static Additions.Key without(Additions.Key key, Name zone) {
+  private static Additions.Key without(Additions.Key key, Set<Name> zones) {
     List<ClusterFile.Grant> left =
-        key.grants().stream().filter(grant -> !grant.zone().equals(zone)).toList();
+        key.grants().stream().filter(grant -> !zones.contains(grant.zone())).toList();
     boolean isLost = left.isEmpty() && !key.grants().isEmpty();
     return new Additions.Key(key.name(), key.file(), left, key.transfer() && !isLost);
   }
@@ -430,7 +441,7 @@ public final class ClusterWishes {
     String namespace = key.name().getLabelString(key.name().labels() - 2);
     Additions.Key left = key;
     for (ClusterFile.Grant grant : key.grants()) {
-      left = may.test(namespace, grant.zone()) ? left : without(left, grant.zone());
+      left = may.test(namespace, grant.zone()) ? left : without(left, Set.of(grant.zone()));
     }
     return left;
   }

@@ -45,22 +45,24 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
    * @param now covers the names of both
    */
   public static Difference of(
-      Name zone, Declared declared, Set<SetKey> before, Predicate<SetKey> takesOver, ZoneCopy now) {
+      Name zone, Declared declared, Kept before, Predicate<SetKey> takesOver, ZoneCopy now) {
     Map<Name, List<Change>> changes = new TreeMap<>();
-    Set<SetKey> gone = new HashSet<>(before);
+    Set<SetKey> gone = new HashSet<>(before.sets());
     gone.removeAll(declared.sets().keySet());
     gone.removeAll(declared.inDoubt());
     gone.remove(new SetKey(zone, Type.NS)); // a zone without name servers is none
-    for (SetKey key : gone) {
-      RecordSet there = now.at(key);
-      if (there != null) {
-        put(changes, new Change(key, Optional.of(there), Optional.empty(), true));
+    for (SetKey key : Set.copyOf(gone)) {
+      Optional<RecordSet> there = Optional.ofNullable(now.at(key));
+      Optional<RecordSet> ofOthers = there.flatMap(set -> set.without(before::has));
+      if (!ofOthers.equals(there)) {
+        put(changes, new Change(key, there, ofOthers, true));
       }
+      ofOthers.ifPresent(_ -> gone.remove(key));
     }
     Map<SetKey, Refusal> inTheWay = new HashMap<>();
     for (var set : declared.sets().entrySet()) {
       SetKey key = set.getKey();
-      boolean isOwn = before.contains(key) || takesOver.test(key);
+      boolean isOwn = before.sets().contains(key) || takesOver.test(key);
       Optional<Refusal> no =
           against(key, gone, now)
               .or(() -> isOwn ? Optional.empty() : others(key, set.getValue(), now));

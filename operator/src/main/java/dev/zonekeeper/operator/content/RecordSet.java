@@ -2,7 +2,9 @@ package dev.zonekeeper.operator.content;
 
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.xbill.DNS.Record;
 
 /**
@@ -14,6 +16,13 @@ public record RecordSet(long ttl, Set<Record> records) {
   /** Takes a copy; the records' own TTLs do not count. */
   public RecordSet {
     records = Set.copyOf(records);
+  }
+
+  /** This without those records; empty if none is left. */
+  Optional<RecordSet> without(Predicate<Record> those) {
+    Set<Record> left = new LinkedHashSet<>(records);
+    left.removeIf(those);
+    return left.isEmpty() ? Optional.empty() : Optional.of(new RecordSet(ttl, left));
   }
 
   /** This with more records, and the same TTL. */

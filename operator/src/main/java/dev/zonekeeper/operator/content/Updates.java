@@ -3,7 +3,10 @@ package dev.zonekeeper.operator.content;
 import dev.zonekeeper.operator.content.Difference.Change;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.DClass;
@@ -24,6 +27,9 @@ public final class Updates {
    * Octets of records in a message, more or less: many in one cost hardly more than a single one.
    */
   private static final int ENOUGH = 24_000;
+
+  /** Octets of records that are named when they are deleted; for more a message may lack room. */
+  private static final int FEW = 2_000;
 
   /** Type, class, TTL and length of the data (RFC 1035 3.2.1). */
   private static final int FIELDS = 10;
@@ -47,10 +53,16 @@ public final class Updates {
     Updates updates = new Updates(zone);
     soa.ifPresent(updates::add);
     updates.end();
+    Map<Name, Integer> coming = new HashMap<>();
+    for (Change change : changes) {
+      change
+          .to()
+          .ifPresent(set -> coming.merge(change.key().name(), octets(set.records()), Integer::sum));
+    }
     Name last = null;
     for (Change change : changes) {
       if (!change.key().name().equals(last)) {
-        updates.endIfEnough();
+        updates.makeRoomFor(coming.getOrDefault(change.key().name(), 0));
       }
       last = change.key().name();
       updates.add(change);
@@ -73,6 +85,12 @@ public final class Updates {
     if (!change.isOwn()) {
       onlyIfAsSeen(change);
     }
+    Optional<List<Record>> few = onlyTakenAway(change);
+    if (few.isPresent()) {
+      few.get().forEach(update::delete);
+      size += octets(few.get());
+      return;
+    }
     boolean isNameServers = key.equals(new SetKey(zone, Type.NS));
     if (!isNameServers) {
       update.delete(key.name(), key.type());
@@ -89,6 +107,20 @@ public final class Updates {
         }
       }
     }
+  }
+
+  /** They go one by one: what somebody else has added to their set just now stays. */
+  private static Optional<List<Record>> onlyTakenAway(Change change) {
+    Set<Record> left = change.to().map(RecordSet::records).orElse(Set.of());
+    return change
+        .from()
+        .filter(from -> change.to().equals(from.without(record -> !left.contains(record))))
+        .map(from -> from.records().stream().filter(record -> !left.contains(record)).toList())
+        .filter(gone -> octets(gone) <= FEW);
+  }
+
+  private static int octets(Collection<Record> records) {
+    return records.stream().mapToInt(record -> record.toWire(Section.UPDATE).length).sum();
   }
 
   /** RFC 2136 2.4.2 and 2.4.3. */
@@ -117,8 +149,8 @@ public final class Updates {
     size += record.toWire(Section.UPDATE).length;
   }
 
-  private void endIfEnough() {
-    if (size >= ENOUGH) {
+  private void makeRoomFor(int octets) {
+    if (size + octets >= ENOUGH) {
       end();
     }
   }

@@ -142,10 +142,10 @@ public record Bind9ClusterSpec(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Timing(
       @Min(1) @Max(LONGEST_MILLIS) Integer leaseMillis,
-      @Min(1) @Max(LONGEST_MILLIS) Integer renewMillis,
-      @Min(1) @Max(LONGEST_MILLIS) Integer heartbeatMillis,
-      @Min(1) @Max(1000) Integer heartbeatsMissed,
-      @Min(1) @Max(LONGEST_MILLIS) Integer syncTimeoutMillis,
+      @Min(100) @Max(LONGEST_MILLIS) Integer renewMillis,
+      @Min(100) @Max(LONGEST_MILLIS) Integer heartbeatMillis,
+      @Min(2) @Max(1000) Integer heartbeatsMissed,
+      @Min(100) @Max(LONGEST_MILLIS) Integer syncTimeoutMillis,
       @Min(1) @Max(LONGEST_MILLIS) Integer writeHoldMillis) {}
 
   /** Their common fields. A change restarts them, one after the other. */

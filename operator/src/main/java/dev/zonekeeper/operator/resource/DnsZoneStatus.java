@@ -25,6 +25,11 @@ public record DnsZoneStatus(
     @JsonPropertyDescription("The record sets that are kept as resources declare them.")
         List<String> declared,
     @JsonPropertyDescription(
+            "Digests of the declared records in these sets: only those go with their resources.")
+        String digests,
+    @JsonPropertyDescription(
             "The address of the server that has them, where somebody else runs it.")
-        String server)
+        String server,
+    @JsonPropertyDescription("The id of an earlier resource's zone that this one goes on with.")
+        String zoneId)
     implements Conditions.Holder {}

@@ -32,6 +32,9 @@ import org.xbill.DNS.ZoneTransferIn;
  * @param key for both; empty: it is asked without one
  */
 public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
+  /** In octets; a signature needs room, too. */
+  private static final int LARGEST_UPDATE = 65_000;
+
   /** An update may wait for the next leader. */
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
@@ -126,6 +129,10 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
    * @throws ServerFailure it was not done, or nobody knows
    */
   public void update(Name zone, Message update) throws ServerFailure {
+    if (update.toWire().length > LARGEST_UPDATE) {
+      throw new ServerFailure(
+          Reason.REFUSED, "the records of its name are too many octets for one update", null);
+    }
     Message answer = ask(update, zone);
     if (answer.getRcode() != Rcode.NOERROR) {
       throw new ServerFailure(

@@ -232,6 +232,26 @@ class TranslationTest {
   }
 
   @Test
+  void a_record_stays_with_the_oldest_zone_of_the_name_that_it_asks_for() {
+    String zone = "zoneName: a.example, clusterRef: prod";
+    add("DNSZone", "copy", "", zone)
+        .resource()
+        .getMetadata()
+        .setCreationTimestamp("2026-02-01T00:00:00Z");
+    add("DNSZone", "live", "", zone)
+        .resource()
+        .getMetadata()
+        .setCreationTimestamp("2026-01-01T00:00:00Z");
+    add("ARecord", "www", "", "zone: a.example, name: www, ipv4Address: 192.0.2.1");
+
+    assertThat(translated().made())
+        .filteredOn(made -> made.kind().equals("ARecord"))
+        .singleElement()
+        .satisfies(
+            made -> assertThat(made.manifest().at("/metadata/labels").toString()).contains("live"));
+  }
+
+  @Test
   void what_cannot_be_is_said() {
     Foreign secondary = add("Bind9Instance", "lonely", "dns-role: secondary", "replicas: 2");
     Foreign slave = add("DNSZone", "slave", "", "zoneName: a.example, zoneType: secondary");

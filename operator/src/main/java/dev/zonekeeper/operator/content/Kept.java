@@ -1,0 +1,114 @@
+package dev.zonekeeper.operator.content;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.xbill.DNS.Record;
+
+/**
+ * What is in a zone because resources declare it, or did. It goes when they do.
+ *
+ * @param digests of the records in these sets that were declared: whatever else is there then is
+ *     somebody else's. Empty: an earlier version has not written them down, and all count
+ */
+public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
+  /** Of a zone in which nothing was declared yet. */
+  public static final Kept NOTHING = new Kept(Set.of(), Optional.of(Set.of()));
+
+  /** 48 bits. */
+  private static final int DIGEST_LENGTH = 8;
+
+  public Kept {
+    sets = Set.copyOf(sets);
+    digests = digests.map(Set::copyOf);
+  }
+
+  /**
+   * Reads what {@link #setsInWords} and {@link #digestsInWords} have written; each may be null.
+   *
+   * @throws IllegalArgumentException a set is none
+   */
+  public static Kept parse(List<String> sets, String digests) {
+    return sets == null
+        ? NOTHING
+        : new Kept(
+            sets.stream().map(SetKey::parse).collect(Collectors.toSet()),
+            Optional.ofNullable(digests)
+                .map(all -> all.isEmpty() ? Set.of() : Set.copyOf(List.of(all.split(" ")))));
+  }
+
+  /** Such as {@code www.example.com. A}, in order. */
+  public List<String> setsInWords() {
+    return sets.stream().sorted().map(SetKey::toString).toList();
+  }
+
+  /** Apart by spaces; null if they are not known. */
+  public String digestsInWords() {
+    return digests.map(all -> all.stream().sorted().collect(Collectors.joining(" "))).orElse(null);
+  }
+
+  /** Whether a record of one of the sets was declared. */
+  boolean has(Record record) {
+    return digests.map(all -> all.contains(digest(record))).orElse(true);
+  }
+
+  /**
+   * What is kept next.
+   *
+   * @param staysAsItIs which of these sets have not become what is declared
+   */
+  public Kept next(
+      Set<SetKey> these, Declared declared, Predicate<SetKey> staysAsItIs, ZoneCopy now) {
+    Set<String> all = new HashSet<>();
+    for (SetKey key : these) {
+      RecordSet set = declared.sets().get(key);
+      if (set != null) {
+        set.records().forEach(record -> all.add(digest(record)));
+      }
+      if (staysAsItIs.test(key) && now.at(key) != null) {
+        now.at(key).records().stream().filter(this::has).map(Kept::digest).forEach(all::add);
+      }
+    }
+    return new Kept(these, Optional.of(all));
+  }
+
+  /** What is kept while a change is under way. */
+  public Kept and(Kept next) {
+    return new Kept(both(sets, next.sets), digests.flatMap(a -> next.digests.map(b -> both(a, b))));
+  }
+
+  /** Without those sets. */
+  public Kept without(Collection<SetKey> those) {
+    Set<SetKey> left = new HashSet<>(sets);
+    those.forEach(left::remove);
+    return new Kept(left, digests);
+  }
+
+  private static <T> Set<T> both(Set<T> one, Set<T> other) {
+    Set<T> both = new HashSet<>(one);
+    both.addAll(other);
+    return both;
+  }
+
+  private static String digest(Record record) {
+    MessageDigest sha256;
+    try {
+      sha256 = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has it", e);
+    }
+    sha256.update(record.getName().toWireCanonical());
+    sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(record.getType()).array());
+    return Base64.getUrlEncoder()
+        .encodeToString(sha256.digest(record.rdataToWireCanonical()))
+        .substring(0, DIGEST_LENGTH);
+  }
+}
