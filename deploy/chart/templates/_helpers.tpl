@@ -56,7 +56,7 @@ kustomize.toolkit.fluxcd.io/prune: disabled
 {{- $servers := .root.Values.nameServers | default (list (dict "name" (printf $services "ro"))) -}}
 {{- $primary := ternary (first $servers).name (printf $services "rw") (not (empty .root.Values.nameServers)) -}}
 $TTL 300
-@ IN SOA {{ $primary }}. hostmaster{{ with .zone }}.{{ . }}.{{ end }} 1 3600 600 1209600 300
+@ IN SOA {{ $primary }}. hostmaster.{{ regexMatch "^[^_/]+$" (.zone | default "") | ternary .zone $primary }}. 1 3600 600 1209600 300
 {{- range $servers }}
 @ IN NS {{ .name }}.
 {{- if or (not $.zone) (include "zonekeeper.isWithin" (dict "name" .name "zone" $.zone)) }}

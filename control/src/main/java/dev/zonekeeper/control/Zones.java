@@ -29,6 +29,13 @@ public final class Zones {
 
   /** A zone with nothing in it but what each zone must have. */
   static String seed(Name zone) {
+    if (!zone.toString().matches("[A-Za-z0-9.-]+")) { // named wants host names, and it has none
+      return """
+      $TTL 300
+      @ IN SOA localhost. hostmaster.localhost. 1 3600 600 1209600 300
+      @ IN NS localhost.
+      """;
+    }
     return """
     $TTL 300
     @ IN SOA ns.%1$s hostmaster.%1$s 1 3600 600 1209600 300

@@ -35,7 +35,7 @@ import org.xbill.DNS.TextParseException;
 @SuppressWarnings("ArrayRecordComponent") // equals, hashCode and the accessor see to it
 public record TsigKey(Name name, String algorithm, byte[] secret) {
   private static final Pattern COMMENT =
-      Pattern.compile("\"[^\"\n]*\"|//[^\n]*|#[^\n]*|/\\*.*?\\*/", Pattern.DOTALL);
+      Pattern.compile("\"[^\"\n]*\"|//[^\n]*|#[^\n]*|/\\*.*?(?:\\*/|\\z)", Pattern.DOTALL);
   private static final Pattern TOKEN = Pattern.compile("\"([^\"\n]*)\"|[{};]|[^\\s{};\"]+");
   private static final int GENERATED_OCTETS = 32;
   private static final int MOST_OCTETS = 1024;

@@ -127,6 +127,12 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  void a_zone_whose_name_is_no_host_name_needs_no_file() {
+    cluster.zonekeeper("zone add", "_acme-challenge." + zone).expect(0);
+    cluster.zonekeeper("zone add", "0/25.2.0.192.in-addr.arpa").expect(0);
+  }
+
+  @Test
   void whatever_rule_named_takes_is_taken() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     List<String> rules =

@@ -466,7 +466,7 @@ final class ChartObjectsTest {
       assertThat(data.path("empty-zone").asText().lines())
           .containsExactly(
               "$TTL 300",
-              "@ IN SOA ns1.example.com. hostmaster 1 3600 600 1209600 300",
+              "@ IN SOA ns1.example.com. hostmaster.ns1.example.com. 1 3600 600 1209600 300",
               "@ IN NS ns1.example.com.",
               "ns1.example.com. IN A 192.0.2.53");
       for (String zone : List.of("example.com", "example.net")) {

@@ -113,10 +113,18 @@ class DeclaredClustersTest {
     member.awaitAnswer("www.short.example", "A");
   }
 
+  @Test
+  void a_zone_whose_name_is_no_host_name_is_served() {
+    operator.apply(
+        manifest("DNSZone", "odd", "zoneName: _acme-challenge.odd.example, clusterRef: demo"));
+
+    operator.awaitReason("DNSZone", "odd", "Served");
+  }
+
   /** As a prune does it: each by a request of its own, and each is looked at by itself. */
   @Test
   void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records() {
-    List<String> names = IntStream.range(0, 12).mapToObj(i -> "pruned" + i).toList();
+    List<String> names = IntStream.range(0, 15).mapToObj(i -> "pruned" + i).toList();
     names.forEach(name -> operator.apply(zone(name, ""), address(name)));
     names.forEach(name -> operator.awaitReason("ARecord", name, "Published"));
 

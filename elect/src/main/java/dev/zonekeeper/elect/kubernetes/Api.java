@@ -41,7 +41,8 @@ public final class Api implements AutoCloseable {
   private final Path token;
   private final Duration limit;
   private final Path authorities;
-  private volatile HttpClient client;
+  private HttpClient client;
+  private boolean isClosed;
   private byte[] authoritiesRead;
 
   private Api(URI server, Path serviceAccount, Duration limit) throws IOException {
@@ -59,6 +60,14 @@ public final class Api implements AutoCloseable {
       client = connect();
       before.shutdown();
     }
+  }
+
+  /** One that could not start a thread, at the pod's limit of them, has ended for good. */
+  private synchronized HttpClient client() throws IOException {
+    if (client.isTerminated() && !isClosed) {
+      client = connect();
+    }
+    return client;
   }
 
   private HttpClient connect() throws IOException {
@@ -233,7 +242,7 @@ public final class Api implements AutoCloseable {
   /** The request's own limit ends with the headers of the answer; this one is for all of it. */
   private <T> HttpResponse<T> exchange(HttpRequest request, HttpResponse.BodyHandler<T> body)
       throws IOException {
-    CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, body);
+    CompletableFuture<HttpResponse<T>> answer = client().sendAsync(request, body);
     try {
       return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
@@ -254,7 +263,8 @@ public final class Api implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    isClosed = true;
     client.shutdownNow();
   }
 }

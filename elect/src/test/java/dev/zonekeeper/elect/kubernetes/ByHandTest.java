@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -76,17 +77,39 @@ class ByHandTest {
     }
   }
 
-  @Test
-  void another_choice_is_heard_of_soon_though_the_watch_leads_nowhere() throws IOException {
+  private Api api() throws IOException {
     Map<String, String> pod =
         Map.of(
             "KUBERNETES_SERVICE_HOST",
             "127.0.0.1",
             "KUBERNETES_SERVICE_PORT",
             Integer.toString(server.getAddress().getPort()));
+    return Api.ofPod(pod, account, TWO_LEASES);
+  }
+
+  /** As it does when it cannot start another one. */
+  @Test
+  void the_server_is_reached_again_after_the_thread_of_the_connections_has_ended()
+      throws Exception {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    try (Api api = api()) {
+      List<Thread> its =
+          Thread.getAllStackTraces().keySet().stream()
+              .filter(one -> !before.contains(one) && one.getName().endsWith("SelectorManager"))
+              .toList();
+      assertThat(its).hasSize(1);
+      its.getFirst().interrupt();
+      assertThat(its.getFirst().join(TWO_LEASES)).isTrue();
+
+      assertThat(api.list("/configmaps?all").has("items")).isTrue();
+    }
+  }
+
+  @Test
+  void another_choice_is_heard_of_soon_though_the_watch_leads_nowhere() throws IOException {
     Log log = new Log(System.err::println, InstantSource.system());
     Duration retry = Duration.ofMillis(100);
-    try (Api api = Api.ofPod(pod, account, TWO_LEASES);
+    try (Api api = api();
         ByHand byHand = new ByHand(api, "it", "web", "leader", "web-1", retry, () -> {}, log)) {
       await().atMost(TWO_LEASES).until(() -> byHand.objection().orElse("").endsWith("names web-0"));
 

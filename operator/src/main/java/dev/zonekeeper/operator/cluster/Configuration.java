@@ -87,8 +87,9 @@ final class Configuration {
     List<NameServer> servers = plan.spec().nameServers();
     boolean isSaid = servers != null && !servers.isEmpty();
     StringBuilder zone = new StringBuilder("$TTL 300\n");
+    // No mailbox within the zone: named wants a host name there, and _acme-challenge is none.
     zone.append(
-        "@ IN SOA %s hostmaster 1 3600 600 1209600 300\n"
+        "@ IN SOA %1$s hostmaster.%1$s 1 3600 600 1209600 300\n"
             .formatted(isSaid ? servers.getFirst().hostname() : service.formatted("rw")));
     if (!isSaid) {
       return zone.append("@ IN NS ").append(service.formatted("ro")).append('\n').toString();
