@@ -58,27 +58,31 @@ data:
   start: |
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
-    set -eu
-    shopt -s nullglob
+    set -euo pipefail
     cd /var/lib/named
-    last=$(printf '%s\n' term-* | cut -d- -f2 | sort -n | tail -n 1)
+    new=new-$ZONEKEEPER_TERM
+    rm -rf "$new"
+    mkdir -p "$new/old"
+    # After a change, so that no cache answers; and by a program that tells an error from an empty folder.
+    all=$(ls)
+    last=$(sed -En 's/^term-([0-9]+)$/\1/p' <<<"$all" | sort -n | tail -n 1)
     if [ "$ZONEKEEPER_TERM" -le "${last:-0}" ]; then
       echo "the volume is that of term $last; if the Lease was made anew since, keep only term-$last, as term-0" >&2
       exit 1
     fi
-    new=new-$ZONEKEEPER_TERM
-    rm -rf "$new"
-    mkdir -p "$new/old"
-    for old in new-*; do [ "${old#*-}" -ge "$ZONEKEEPER_TERM" ] || mv "$old" "$new/old"; done
-    for old in term-*; do [ "${old#*-}" -ge "${last:-0}" ] || mv "$old" "$new/old"; done
+    for old in $(grep -Ex '(new|term)-[0-9]+' <<<"$all"); do
+      if [[ $old = new-* ]]; then needed=$ZONEKEEPER_TERM; else needed=$last; fi
+      if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old"; fi
+    done
     rm -rf "$new/old"
     if [ -n "$last" ]; then
-      cp "term-$last"/example.com* "$new"
-    elif [ -e example.com ]; then
-      cp example.com* "$new" # a zone that you have put on the volume
+      cp -R "term-$last/." "$new"
+    elif own=$(grep -Ex 'example\.com(\.jnl)?' <<<"$all"); then
+      cp $own "$new" # a zone that you have put on the volume
     else
       cp /etc/cold/example.com "$new"
     fi
+    find "$new" -name '*.jnl' -empty -delete # named was killed as it made it
     # With a zone that cannot be loaded this replica ends, and another one tries.
     (cd "$new" && named-checkconf -zj /etc/cold/named.conf && sync ./* .)
     mv -T "$new" "term-$ZONEKEEPER_TERM"

@@ -287,7 +287,7 @@ spec:
                   type: string
                 type: array
               digests:
-                description: "Digests of the declared records in these sets: only those go with their resources."
+                description: "Digests of the declared records in these sets, and of who declares them: only those go with their resources."
                 type: string
               imported:
                 description: Whether the content of importFrom is in the zone.

@@ -71,7 +71,9 @@ final class ColdStandbyTest {
   @Test
   void so_is_an_update_after_which_the_zone_could_not_be_loaded() throws IOException {
     try (Leader leader = new Leader(1).serving()) {
-      assertThat(leader.add("example.com CDS 1 13 2 " + "ab".repeat(32)).err()).contains("REFUSED");
+      assertThat(
+              leader.add("example.com SOA ns.example.com. a.example.com. 2147483648 1 1 1 1").err())
+          .contains("REFUSED");
     }
   }
 
@@ -82,6 +84,19 @@ final class ColdStandbyTest {
     new Leader(2).serving().close();
 
     assertThat(volume.toFile().list()).containsExactly("term-2");
+  }
+
+  @Test
+  void what_else_is_on_the_volume_stays_and_counts_for_nothing() throws IOException {
+    try (Leader first = new Leader(1).serving()) {
+      first.add("first.example.com A " + ADDRESS).expect(0);
+    }
+    Files.createDirectory(volume.resolve("term-1.bak"));
+
+    try (Leader next = new Leader(2).serving()) {
+      assertThat(Answers.at(next.address, "first.example.com", "A")).containsExactly(ADDRESS);
+    }
+    assertThat(volume.resolve("term-1.bak")).exists();
   }
 
   private final class Leader implements AutoCloseable {

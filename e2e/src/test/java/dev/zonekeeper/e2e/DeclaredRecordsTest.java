@@ -232,16 +232,22 @@ class DeclaredRecordsTest {
   void a_mistake_that_changes_a_records_type_takes_nothing_away_when_an_operator_begins() {
     String values = "name: retyped, values: [192.0.2.9], type: ";
     operator.apply(record("DNSRecordSet", "retyped", values + "A"));
+    operator.apply(record("ARecord", "beside", "name: retyped, ipv4Addresses: [192.0.2.8]"));
+    operator.apply(record("ARecord", "apart", "name: apart, ipv4Addresses: [192.0.2.7]"));
     operator.awaitReason("DNSRecordSet", "retyped", "Published");
+    operator.awaitReason("ARecord", "beside", "Published");
+    operator.awaitReason("ARecord", "apart", "Published");
     operator.stop();
+    operator.delete("ARecord", "apart");
     operator.apply(record("DNSRecordSet", "retyped", values + "AAAA"));
     operator.start();
     operator.awaitReason("DNSRecordSet", "retyped", "InvalidRecord");
 
-    assertThat(server.ask("retyped.example.com", "A")).containsExactly("192.0.2.9");
+    assertThat(server.ask("retyped.example.com", "A")).containsExactly("192.0.2.8", "192.0.2.9");
+    awaitAnswer("apart.example.com", "A");
 
     operator.delete("DNSRecordSet", "retyped");
-    awaitAnswer("retyped.example.com", "A");
+    awaitAnswer("retyped.example.com", "A", "192.0.2.8");
   }
 
   @Test

@@ -366,7 +366,7 @@ final class Clusters {
     return resources
         .all(DnsZone.class)
         .filter(zone -> zone.isMarkedForDeletion() && placeWas(zone).equals(Optional.of(place)))
-        .filter(zone -> there.contains(id(zone)))
+        .filter(zone -> zone.hasFinalizer(ZonekeeperOperator.FINALIZER) && there.contains(id(zone)))
         .toList();
   }
 

@@ -95,15 +95,16 @@ final class ZoneContent {
    * What a resource has in the zone that cannot be read now.
    *
    * @param by the resource
-   * @param guess what it may have; asked by who has just begun, and knows nothing of it yet
+   * @param guess what it may have; asked by who has just begun, if the one before has not written
+   *     it down
    */
   Set<SetKey> partOf(String by, Supplier<Set<SetKey>> guess) {
     return last == null
-        ? parts.computeIfAbsent(by, _ -> guess.get())
+        ? parts.computeIfAbsent(by, _ -> kept.of(by).orElseGet(guess))
         : parts.getOrDefault(by, Set.of());
   }
 
-  private void remember(Declared declared) {
+  private Map<String, Set<SetKey>> partsAfter(Declared declared) {
     Map<String, Set<SetKey>> now = new HashMap<>();
     declared
         .by()
@@ -114,7 +115,7 @@ final class ZoneContent {
         now.putIfAbsent(by, keys);
       }
     });
-    parts = now;
+    return now;
   }
 
   /** The record sets that are kept as they are declared. */
@@ -145,12 +146,13 @@ final class ZoneContent {
         difference.changes().stream().filter(one -> !refused.containsKey(one.key())).toList();
     Set<SetKey> next = new HashSet<>(declared.sets().keySet());
     next.removeAll(difference.inTheWay().keySet());
+    Map<String, Set<SetKey>> nextParts = partsAfter(declared);
     Set<SetKey> before = kept.sets();
     declared.inDoubt().stream().filter(before::contains).forEach(next::add);
     List<SetKey> repaired = List.of();
     long serialNow = now.soa().getSerial();
     if (!changes.isEmpty() || soa.isPresent()) {
-      Kept both = kept.and(kept.next(next, declared, _ -> false, now));
+      Kept both = kept.and(kept.next(next, declared, nextParts, _ -> false, now));
       if (!both.equals(kept)) {
         note.accept(both);
         kept = both;
@@ -187,10 +189,11 @@ final class ZoneContent {
         kept.next(
             next,
             declared,
+            nextParts,
             key -> refused.containsKey(key) || declared.inDoubt().contains(key),
             now);
     last = declared;
-    remember(declared);
+    parts = nextParts;
     Map<SetKey, Refusal> notThere = new HashMap<>(refused);
     notThere.putAll(difference.inTheWay());
     return new Outcome(notThere, repaired, serialNow);

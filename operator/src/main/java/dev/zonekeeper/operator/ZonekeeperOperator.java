@@ -53,7 +53,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(10);
 
   private static final Duration LAST_RETRY = Duration.ofSeconds(30);
-  private static final String FINALIZER = "zonekeeper.dev/operator";
+  static final String FINALIZER = "zonekeeper.dev/operator";
   private static final String FIELD_MANAGER = "zonekeeper-operator";
 
   private final OperatorSettings settings;

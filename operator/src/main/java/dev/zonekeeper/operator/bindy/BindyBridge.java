@@ -240,8 +240,19 @@ public final class BindyBridge implements AutoCloseable {
       return;
     }
     Map<String, List<Foreign>> byNamespace = new TreeMap<>();
+    Set<String> failed = new TreeSet<>();
     for (SharedIndexInformer<GenericKubernetesResource> kind : theirs) {
       for (GenericKubernetesResource resource : kind.getStore().list()) {
+        if (Foreign.isTooDeep(resource)) {
+          String namespace = Objects.toString(resource.getMetadata().getNamespace(), "");
+          LOG.error(
+              "{} {} of namespace {} has fields too deep to be read; the resources there stay as they are",
+              resource.getKind(),
+              resource.getMetadata().getName(),
+              namespace);
+          failed.add(namespace);
+          continue;
+        }
         Foreign one = new Foreign(resource);
         if (one.kind().matches("Bind9.*") && one.labels().containsKey(MADE_THERE)) {
           continue; // what Bindy has made of others
@@ -252,7 +263,7 @@ public final class BindyBridge implements AutoCloseable {
     List<Foreign> providers = byNamespace.getOrDefault("", List.of());
     Set<String> shared = providers.stream().map(Foreign::name).collect(Collectors.toSet());
     Set<String> wanted = new HashSet<>();
-    Set<String> failed = new TreeSet<>();
+    byNamespace.keySet().removeAll(failed);
     byNamespace.forEach((namespace, all) -> {
       try {
         bring(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class Foreign {
               one -> String.valueOf(one.resource.getMetadata().getCreationTimestamp()))
           .thenComparing(Foreign::name);
 
+  private static final int DEEPEST = 50;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final GenericKubernetesResource resource;
@@ -38,6 +40,20 @@ final class Foreign {
         JSON.valueToTree(resource.getAdditionalProperties().get("spec")) instanceof ObjectNode found
             ? found
             : JSON.createObjectNode();
+  }
+
+  /** Whether to read it would use up the stack: the API server takes 10,000 levels. */
+  static boolean isTooDeep(GenericKubernetesResource resource) {
+    return isDeeperThan(DEEPEST, resource.getAdditionalProperties());
+  }
+
+  private static boolean isDeeperThan(int levels, Object value) {
+    return switch (value) {
+      case Map<?, ?> fields -> isDeeperThan(levels, fields.values());
+      case Collection<?> all ->
+          levels == 0 || all.stream().anyMatch(one -> isDeeperThan(levels - 1, one));
+      case null, default -> false;
+    };
   }
 
   GenericKubernetesResource resource() {

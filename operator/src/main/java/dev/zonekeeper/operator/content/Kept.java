@@ -1,12 +1,14 @@
 package dev.zonekeeper.operator.content;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,7 +19,8 @@ import org.xbill.DNS.Record;
  * What is in a zone because resources declare it, or did. It goes when they do.
  *
  * @param digests of the records in these sets that were declared: whatever else is there then is
- *     somebody else's. Empty: an earlier version has not written them down, and all count
+ *     somebody else's; and of each set together with each who declares it. Empty: an earlier
+ *     version has not written them down, and all count
  */
 public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   /** Of a zone in which nothing was declared yet. */
@@ -60,13 +63,24 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
     return digests.map(all -> all.contains(digest(record))).orElse(true);
   }
 
+  /** The sets that a resource has declared; empty if that is not known. */
+  public Optional<Set<SetKey>> of(String by) {
+    return digests.map(all ->
+        sets.stream().filter(key -> all.contains(digest(by, key))).collect(Collectors.toSet()));
+  }
+
   /**
    * What is kept next.
    *
+   * @param parts by resource, the sets that it declares
    * @param staysAsItIs which of these sets have not become what is declared
    */
   public Kept next(
-      Set<SetKey> these, Declared declared, Predicate<SetKey> staysAsItIs, ZoneCopy now) {
+      Set<SetKey> these,
+      Declared declared,
+      Map<String, Set<SetKey>> parts,
+      Predicate<SetKey> staysAsItIs,
+      ZoneCopy now) {
     Set<String> all = new HashSet<>();
     for (SetKey key : these) {
       RecordSet set = declared.sets().get(key);
@@ -77,6 +91,8 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
         now.at(key).records().stream().filter(this::has).map(Kept::digest).forEach(all::add);
       }
     }
+    parts.forEach((by, keys) ->
+        keys.stream().filter(these::contains).forEach(key -> all.add(digest(by, key))));
     return new Kept(these, Optional.of(all));
   }
 
@@ -99,16 +115,22 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   }
 
   private static String digest(Record record) {
+    return digest(new SetKey(record.getName(), record.getType()), record.rdataToWireCanonical());
+  }
+
+  private static String digest(String by, SetKey key) {
+    return digest(key, ("declared by " + by).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String digest(SetKey key, byte[] data) {
     MessageDigest sha256;
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has it", e);
     }
-    sha256.update(record.getName().toWireCanonical());
-    sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(record.getType()).array());
-    return Base64.getUrlEncoder()
-        .encodeToString(sha256.digest(record.rdataToWireCanonical()))
-        .substring(0, DIGEST_LENGTH);
+    sha256.update(key.name().toWireCanonical());
+    sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.type()).array());
+    return Base64.getUrlEncoder().encodeToString(sha256.digest(data)).substring(0, DIGEST_LENGTH);
   }
 }

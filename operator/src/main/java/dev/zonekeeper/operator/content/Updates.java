@@ -28,9 +28,6 @@ public final class Updates {
    */
   private static final int ENOUGH = 24_000;
 
-  /** Octets of records that are named when they are deleted; for more a message may lack room. */
-  private static final int FEW = 2_000;
-
   /** Type, class, TTL and length of the data (RFC 1035 3.2.1). */
   private static final int FIELDS = 10;
 
@@ -55,9 +52,11 @@ public final class Updates {
     updates.end();
     Map<Name, Integer> coming = new HashMap<>();
     for (Change change : changes) {
-      change
-          .to()
-          .ifPresent(set -> coming.merge(change.key().name(), octets(set.records()), Integer::sum));
+      int octets =
+          onlyTakenAway(change)
+              .map(Updates::octets)
+              .orElseGet(() -> change.to().map(set -> octets(set.records())).orElse(0));
+      coming.merge(change.key().name(), octets, Integer::sum);
     }
     Name last = null;
     for (Change change : changes) {
@@ -85,10 +84,10 @@ public final class Updates {
     if (!change.isOwn()) {
       onlyIfAsSeen(change);
     }
-    Optional<List<Record>> few = onlyTakenAway(change);
-    if (few.isPresent()) {
-      few.get().forEach(update::delete);
-      size += octets(few.get());
+    Optional<List<Record>> gone = onlyTakenAway(change);
+    if (gone.isPresent()) {
+      gone.get().forEach(update::delete);
+      size += octets(gone.get());
       return;
     }
     boolean isNameServers = key.equals(new SetKey(zone, Type.NS));
@@ -115,8 +114,7 @@ public final class Updates {
     return change
         .from()
         .filter(from -> change.to().equals(from.without(record -> !left.contains(record))))
-        .map(from -> from.records().stream().filter(record -> !left.contains(record)).toList())
-        .filter(gone -> octets(gone) <= FEW);
+        .map(from -> from.records().stream().filter(record -> !left.contains(record)).toList());
   }
 
   private static int octets(Collection<Record> records) {

@@ -25,7 +25,7 @@ public record DnsZoneStatus(
     @JsonPropertyDescription("The record sets that are kept as resources declare them.")
         List<String> declared,
     @JsonPropertyDescription(
-            "Digests of the declared records in these sets: only those go with their resources.")
+            "Digests of the declared records in these sets, and of who declares them: only those go with their resources.")
         String digests,
     @JsonPropertyDescription(
             "The address of the server that has them, where somebody else runs it.")

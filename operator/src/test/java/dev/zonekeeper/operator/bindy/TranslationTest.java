@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -249,6 +250,20 @@ class TranslationTest {
         .singleElement()
         .satisfies(
             made -> assertThat(made.manifest().at("/metadata/labels").toString()).contains("live"));
+  }
+
+  @Test
+  void what_is_too_deep_to_be_read_is_told_from_what_people_write() {
+    GenericKubernetesResource zone = add("DNSZone", "z", "", "records: [{values: [x]}]").resource();
+    assertThat(Foreign.isTooDeep(zone)).isFalse();
+    Object deep = "end";
+    for (int i = 0; i < 4500; i++) {
+      deep = Map.of("a", List.of(deep));
+    }
+
+    zone.setAdditionalProperty("status", deep);
+
+    assertThat(Foreign.isTooDeep(zone)).isTrue();
   }
 
   @Test
