@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.lease.LeaseStore;
 import dev.zonekeeper.core.Lease;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -184,8 +185,11 @@ final class FileLease implements LeaseStore {
   private static byte[] text(Path state) throws IOException {
     BasicFileAttributes is =
         Files.readAttributes(state, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    boolean isOurs = is.isRegularFile() && is.size() <= LARGEST && Files.isReadable(state);
-    return isOurs ? Files.readAllBytes(state) : new byte[0];
+    try {
+      return is.isRegularFile() && is.size() <= LARGEST ? Files.readAllBytes(state) : new byte[0];
+    } catch (AccessDeniedException somebodyElses) { // no other error: the term would begin anew
+      return new byte[0];
+    }
   }
 
   private static byte[] format(Lease lease) throws IOException {

@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -362,11 +361,13 @@ final class Clusters {
   /** Those that are being deleted, and still have their zones there. */
   private List<DnsZone> goingFrom(Place place, ClusterWishes cluster)
       throws IOException, ConfigException {
-    Set<String> there = cluster.ids();
+    Map<Name, String> there = cluster.ids();
     return resources
         .all(DnsZone.class)
         .filter(zone -> zone.isMarkedForDeletion() && placeWas(zone).equals(Optional.of(place)))
-        .filter(zone -> zone.hasFinalizer(ZonekeeperOperator.FINALIZER) && there.contains(id(zone)))
+        .filter(zone ->
+            zone.hasFinalizer(ZonekeeperOperator.FINALIZER)
+                && id(zone).equals(there.get(ZoneClaims.name(zone))))
         .toList();
   }
 

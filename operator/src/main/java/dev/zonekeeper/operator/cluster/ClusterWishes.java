@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -144,8 +145,10 @@ public final class ClusterWishes {
   }
 
   /** Those of all zones that are asked for here. */
-  public Set<String> ids() throws IOException, ConfigException {
-    return now().zones().stream().flatMap(zone -> zone.id().stream()).collect(Collectors.toSet());
+  public Map<Name, String> ids() throws IOException, ConfigException {
+    Map<Name, String> ids = new HashMap<>();
+    now().zones().forEach(zone -> zone.id().ifPresent(id -> ids.put(zone.name(), id)));
+    return ids;
   }
 
   /** The ids of the resources that zones above this name were made for. */
