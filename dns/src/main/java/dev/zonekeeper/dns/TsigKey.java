@@ -35,7 +35,7 @@ import org.xbill.DNS.TextParseException;
 @SuppressWarnings("ArrayRecordComponent") // equals, hashCode and the accessor see to it
 public record TsigKey(Name name, String algorithm, byte[] secret) {
   private static final Pattern COMMENT =
-      Pattern.compile("\"[^\"\n]*\"|//[^\n]*|#[^\n]*|/\\*.*?(?:\\*/|\\z)", Pattern.DOTALL);
+      Pattern.compile("\"[^\"\n]*\"|//[^\n]*|#[^\n]*|/\\*.*?(?:\\*/|(?<open>\\z))", Pattern.DOTALL);
   private static final Pattern TOKEN = Pattern.compile("\"([^\"\n]*)\"|[{};]|[^\\s{};\"]+");
   private static final int GENERATED_OCTETS = 32;
   private static final int MOST_OCTETS = 1024;
@@ -213,6 +213,9 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
     }
 
     private static String keepIfQuoted(java.util.regex.MatchResult match) {
+      if (match.group("open") != null) {
+        throw new IllegalArgumentException("expected */ at the end of a comment");
+      }
       return match.group().startsWith("\"") ? Matcher.quoteReplacement(match.group()) : " ";
     }
 

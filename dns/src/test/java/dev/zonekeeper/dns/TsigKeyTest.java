@@ -30,6 +30,13 @@ class TsigKeyTest {
     assertThat(key.secret()).hasSize(32);
   }
 
+  /** The file may have been cut short, with keys behind it. */
+  @Test
+  void a_comment_that_does_not_end_is_refused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TsigKey.parse(Samples.KEY.statement() + " /* and the next"));
+  }
+
   @Test
   void a_key_file_is_for_its_owner_alone_and_leaves_nothing_beside_it() throws IOException {
     Path file = folder.resolve("k.key");
