@@ -45,9 +45,9 @@ data:
       dnssec-validation no;
     };
     controls {};
-    # Not all types: named takes updates of SOA and CDS after which it cannot load the zone any more.
+    # Not all types, nor all TTLs: named takes updates of SOA and CDS, and TTLs from 2^31, after which it cannot load the zone.
     zone "example.com" {
-      type primary; file "example.com";
+      type primary; file "example.com"; max-zone-ttl 2147483647;
       update-policy { grant update zonesub A AAAA CAA CNAME MX PTR SRV TXT; };
     };
   example.com: |

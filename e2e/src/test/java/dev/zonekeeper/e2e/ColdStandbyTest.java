@@ -78,6 +78,26 @@ final class ColdStandbyTest {
   }
 
   @Test
+  void a_ttl_with_which_it_could_not_be_loaded_is_lowered() throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      String port = "" + leader.address.getPort();
+      String client =
+          """
+          import sys, dns.query, dns.tsig, dns.update
+          secret = open(sys.argv[1]).read().split('"')[-2]
+          update = dns.update.Update("example.com", keyring=dns.tsig.Key("update", secret))
+          update.add("long", 2**31 + 5, "A", "192.0.2.1")
+          sys.exit(dns.query.tcp(update, "127.0.0.1", port=int(sys.argv[2])).rcode())
+          """;
+
+      Program.of("/usr/bin/python3", "-c", client, key.toString(), port).run().expect(0);
+
+      assertThat(Program.of("dig", "@127.0.0.1", "-p", port, "long.example.com").run().out())
+          .contains("2147483647");
+    }
+  }
+
+  @Test
   void half_a_copy_counts_for_nothing() throws IOException {
     Files.createFile(Files.createDirectory(volume.resolve("new-1")).resolve("example.com"));
 

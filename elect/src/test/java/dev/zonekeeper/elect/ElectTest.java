@@ -192,6 +192,15 @@ class ElectTest {
   }
 
   @Test
+  void in_a_container_the_program_leaves_processor_time_to_those_who_end_it() throws Exception {
+    Files.writeString(folder.resolve("program"), "echo \"$NAME is nice by $(nice)\" >>story");
+
+    start("a", Map.of("KUBERNETES_SERVICE_HOST", "192.0.2.1"));
+
+    awaitStory("a is nice by 19");
+  }
+
+  @Test
   void where_proc_may_hide_the_program_none_is_started() throws Exception {
     assumeTrue(
         new ProcessBuilder("unshare", "-pf", "--mount-proc", "true").start().waitFor() == 0,
