@@ -1,22 +1,33 @@
 package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.control.ClusterFolder;
+import dev.zonekeeper.control.Place;
+import dev.zonekeeper.control.Progress;
+import dev.zonekeeper.control.ZoneRemoval;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.Name;
 
 /**
  * Zones and rights that come, go and come again by command while clients write, members are away,
@@ -57,6 +68,45 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
 
     assertThat(atTheLeader("old")).isEmpty();
     assertThat(atTheLeader("new")).containsExactly(ADDRESS);
+  }
+
+  @Test
+  void a_removal_in_which_all_members_die_is_not_said_to_be_done() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    List<String> members = cluster.awaitWhole().inSync();
+    Place real = new ClusterFolder(cluster.dir());
+    InvocationHandler dying =
+        (_, method, arguments) -> {
+          if (method.getName().equals("edit")) {
+            members.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
+          }
+          return method.invoke(real, arguments);
+        };
+    Place place =
+        (Place)
+            Proxy.newProxyInstance(
+                Place.class.getClassLoader(), new Class<?>[] {Place.class}, dying);
+    Progress silent =
+        new Progress() {
+          @Override
+          public void say(String sentence) {}
+
+          @Override
+          public void waitsFor(String missing) {}
+        };
+    AtomicLong seconds = new AtomicLong();
+    InstantSource hasty = () -> Instant.ofEpochSecond(seconds.addAndGet(2));
+    ZoneRemoval removal = new ZoneRemoval(place, silent, hasty);
+
+    try {
+      assertThatThrownBy(() -> removal.remove(Name.fromString(zone + ".")))
+          .hasMessageContaining("no member runs any more");
+    } finally {
+      cluster.upAgain();
+    }
+
+    cluster.awaitWhole();
+    cluster.zonekeeper("zone remove", zone).expect(0);
   }
 
   /** A named that does not have the zone yet answers with the SOA record of the one above. */

@@ -138,6 +138,35 @@ class DeclaredClustersTest {
     }
   }
 
+  @Test
+  void a_zone_that_is_left_behind_does_not_go_with_another_while_its_resource_lingers() {
+    operator.apply(zone("left", ""), address("left"), zone("passing", ""));
+    operator.awaitReason("ARecord", "left", "Published");
+    operator.awaitReason("DNSZone", "passing", "Served");
+    operator.stop();
+    setFinalizers("left", "[\"example.com/backup\"]");
+    operator.delete("DNSZone", "left");
+    operator.start();
+
+    operator.delete("DNSZone", "passing");
+
+    await().atMost(SOON).until(() -> !Answers.has(member.address(), "passing.example"));
+    member.awaitAnswer("www.left.example", "A", "192.0.2.1");
+    setFinalizers("left", "null");
+  }
+
+  private void setFinalizers(String zone, String json) {
+    var _ =
+        operator
+            .client()
+            .genericKubernetesResources("zonekeeper.dev/v1alpha1", "DNSZone")
+            .inNamespace(NAMESPACE)
+            .withName(zone)
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\": {\"finalizers\": %s}}".formatted(json));
+  }
+
   /** As after a restore from a backup; the manifest in Git has no such annotation. */
   @Test
   void a_zone_goes_on_with_one_that_was_left_behind_also_when_its_annotation_is_gone() {
@@ -145,13 +174,7 @@ class DeclaredClustersTest {
     operator.awaitReason("DNSZone", "heir", "Served");
     String id = operator.get("DNSZone", "heir").at("/metadata/uid").asText().replace("-", "");
     operator.stop();
-    var _ =
-        operator
-            .client()
-            .genericKubernetesResources("zonekeeper.dev/v1alpha1", "DNSZone")
-            .inNamespace(NAMESPACE)
-            .withName("heir")
-            .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    setFinalizers("heir", "null");
     operator.delete("DNSZone", "heir");
     operator.start();
     operator.apply(

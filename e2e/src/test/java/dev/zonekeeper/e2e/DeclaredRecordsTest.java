@@ -216,6 +216,21 @@ class DeclaredRecordsTest {
     awaitAnswer("late.example.com", "A");
   }
 
+  /** The operator has seen the set a moment before, and has not heard of the change yet. */
+  @Test
+  void a_large_record_goes_without_what_somebody_has_added_just_now() {
+    operator.apply(
+        record("TXTRecord", "wordy", "name: wordy, text: [%s]".formatted("x".repeat(3000))));
+    operator.awaitReason("TXTRecord", "wordy", "Published");
+    operator.touch("DNSZone", "example");
+    operator.awaitSeen("records", "DNSZone", "example");
+    server.update(ZONE, "add wordy.example.com 60 TXT mine");
+
+    operator.delete("TXTRecord", "wordy");
+
+    awaitAnswer("wordy.example.com", "TXT", "\"mine\"");
+  }
+
   /** The name was handed over to DHCP, say. */
   @Test
   void what_others_write_at_its_name_meanwhile_stays() {
