@@ -43,6 +43,7 @@ data:
       listen-on-v6 port 10053 { any; };
       recursion no;
       dnssec-validation no;
+      flush-zones-on-shutdown yes;
     };
     controls {};
     # Not all types, nor all TTLs: named takes updates of SOA and CDS, and TTLs from 2^31, after which it cannot load the zone.
@@ -76,6 +77,7 @@ data:
     done
     rm -rf "$new/old"
     if [ -n "$last" ]; then
+      rm -f "term-$last"/tmp-* # named was killed as it wrote the zone
       cp -R "term-$last/." "$new"
     elif own=$(grep -Ex 'example\.com(\.jnl)?' <<<"$all"); then
       cp $own "$new" # a zone that you have put on the volume
@@ -113,8 +115,8 @@ spec:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           resources:
+            # No limit: after a crash BIND needs memory for every change of the last 15 minutes at once, or does not start.
             requests: {cpu: 10m, memory: 128Mi}
-            limits: {memory: 256Mi}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}

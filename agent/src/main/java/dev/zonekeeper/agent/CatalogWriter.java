@@ -119,11 +119,6 @@ final class CatalogWriter {
     }
   }
 
-  /** Whether no other member is in sync. */
-  boolean isAlone() {
-    return leader.inSync().size() == 1;
-  }
-
   long epoch() throws NotCommittedException {
     return desk.epoch()
         .orElseThrow(() -> new NotCommittedException("this member does not lead any more"));

@@ -12,6 +12,7 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
+import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -176,24 +178,33 @@ final class NewZones {
     long epoch = catalog.epoch();
     Map<Name, ZoneSerials> serials = new HashMap<>();
     for (Name name : names) {
+      Signatures signatures = new Signatures();
+      if (!isGivenOut(name, signatures::take, wish)) {
+        continue;
+      }
       SOARecord soa = parts.local().read(name, Optional.empty()).head();
-      if (soa.getExpire() < SoaUpdate.LEAST_EXPIRE) {
-        refused.add(name, SoaUpdate.EXPIRES_TOO_SOON, wish);
+      Optional<String> objection = SoaUpdate.objection(soa);
+      if (objection.isPresent()) {
+        refused.add(name, objection.get(), wish);
         continue;
       }
       ZoneSerial came = new ZoneSerial(soa.getSerial());
       Optional<ZoneSerial> last = Optional.ofNullable(now.last().get(name));
       if (!parts.local().isSigned(name)) {
         List<ZoneSerial> earlier = Stream.concat(last.stream(), Stream.of(came)).toList();
+        // A named that has just become primary deletes a signature that is due, with a serial
+        // that the last leader may have given to something else.
         parts
             .local()
             .signOfSigning(name)
+            .map(type -> type + " at its apex")
+            .or(() -> signatures.first().map(owner -> "RRSIG at " + owner.toString(true)))
             .ifPresentOrElse(
-                type ->
+                sign ->
                     refused.add(
                         name,
-                        "it is not signed, and has %s at its apex; sign it, or take the records of DNSSEC out"
-                            .formatted(type),
+                        "it is not signed, and has %s; sign it, or take the records of DNSSEC out"
+                            .formatted(sign),
                         wish),
                 () -> serials.put(name, ZoneSerials.after(earlier, epoch)));
       } else if (last.isEmpty() || came.isAtLeast(last.get())) {
@@ -226,17 +237,14 @@ final class NewZones {
           notHeld.add(name);
         }
       }
-      if (catalog.isAlone() && !notHeld.contains(name) && !isGivenOut(name, wish)) {
-        notHeld.add(name);
-      }
     }
     return notHeld;
   }
 
-  /** No member has tried; one that came later and could not get it would never be in sync. */
-  private boolean isGivenOut(Name name, Wish wish) {
+  /** A member that could not get it would never be in sync. */
+  private boolean isGivenOut(Name name, Consumer<byte[]> onMessage, Wish wish) {
     try {
-      parts.local().transfer(name, SILENCE, _ -> {});
+      parts.local().transfer(name, SILENCE, onMessage);
       return true;
     } catch (IOException e) {
       refused.add(

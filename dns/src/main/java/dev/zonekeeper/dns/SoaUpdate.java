@@ -17,17 +17,20 @@ public final class SoaUpdate {
   /** Five numbers are at the end of the data, the serial first (RFC 1035 section 3.3.13). */
   private static final int NUMBERS = 20;
 
-  private static final int EXPIRE = 8;
-
   /**
    * A day, in seconds: the least expire that a zone may have. Members follow their leader as
    * secondaries do, and drop a zone when they have not reached it for so long.
    */
-  public static final long LEAST_EXPIRE = 86_400;
+  private static final long LEAST_EXPIRE = 86_400;
 
-  /** What is wrong with less. */
-  public static final String EXPIRES_TOO_SOON =
-      "its SOA record has an expire of less than a day (86400): members would drop the zone";
+  /**
+   * Octets for the zone's name and the two in its SOA record. BIND asks for changes (RFC 1995
+   * section 3) in 512 octets or not at all; the rest is for numbers, EDNS, and the TSIG of a key
+   * whose name and MAC have 96 together.
+   */
+  private static final int ROOM_FOR_NAMES = 310;
+
+  private static final int POINTER = 2;
 
   private final ClientUpdate update;
   private final SOARecord record;
@@ -102,19 +105,41 @@ public final class SoaUpdate {
   }
 
   /**
-   * Whether an UPDATE sets an expire that is less than {@link #LEAST_EXPIRE}.
+   * What is {@linkplain #objection(SOARecord) against} the SOA record that an UPDATE sets, if it
+   * sets one.
    *
    * @param message of which all {@linkplain #isPossible can be read}
    */
-  public static boolean expiresTooSoon(byte[] message, Name zone) {
+  public static Optional<String> objection(byte[] message, Name zone) {
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
-      if (setsSoa(cursor, message, zone)
-          && Wire.u32(message, cursor.end() - EXPIRE) < LEAST_EXPIRE) {
-        return true;
+      if (setsSoa(cursor, message, zone)) {
+        return objection(read(cursor, message));
       }
     }
-    return false;
+    return Optional.empty();
+  }
+
+  /** Why members could not follow a zone with that record, as a sentence about it. */
+  public static Optional<String> objection(SOARecord soa) {
+    if (soa.getExpire() < LEAST_EXPIRE) {
+      return Optional.of(
+          "its SOA record has an expire of less than a day (86400): members would drop the zone");
+    }
+    Name zone = soa.getName();
+    int octets = zone.length() + octets(soa.getHost(), zone) + octets(soa.getAdmin(), zone);
+    return octets <= ROOM_FOR_NAMES
+        ? Optional.empty()
+        : Optional.of(
+            "its name and the two in its SOA record take %d octets, and with more than %d BIND cannot ask for changes"
+                .formatted(octets, ROOM_FOR_NAMES));
+  }
+
+  /** BIND 9.18 shortens a name only if no more than its first label is new. */
+  private static int octets(Name name, Name zone) {
+    return name.subdomain(zone) && name.labels() <= zone.labels() + 1
+        ? name.length() - zone.length() + POINTER
+        : name.length();
   }
 
   /** Whether it is a record that {@code named} would put in place of the zone's SOA record. */

@@ -76,8 +76,8 @@ class SoaUpdateTest {
   void an_expire_of_less_than_a_day_is_too_soon() {
     int expire = update.length - 8;
     Wire.putU32(update, expire, 86_400);
-    assertThat(SoaUpdate.expiresTooSoon(update, Samples.ZONE)).isFalse();
+    assertThat(SoaUpdate.objection(update, Samples.ZONE)).isEmpty();
     Wire.putU32(update, expire, 86_399);
-    assertThat(SoaUpdate.expiresTooSoon(update, Samples.ZONE)).isTrue();
+    assertThat(SoaUpdate.objection(update, Samples.ZONE)).isPresent();
   }
 }

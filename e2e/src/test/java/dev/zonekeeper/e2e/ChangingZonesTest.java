@@ -27,7 +27,10 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
 
 /**
  * Zones and rights that come, go and come again by command while clients write, members are away,
@@ -212,6 +215,47 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
 
     assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
         .contains("is not signed, and has " + record.split(" ", 2)[0]);
+  }
+
+  /** Each new leader's named would delete it when it is due, with a serial of its own choice. */
+  @Test
+  void so_is_one_with_a_signature_left_over_below_its_apex() throws Exception {
+    Path file =
+        zoneFile(
+            "w IN A 192.0.2.1\nw IN RRSIG A 13 3 300 20370101000000 20200101000000 1 @ AAAA", 1);
+
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("is not signed, and has RRSIG at w." + zone);
+  }
+
+  /** With longer ones no member's named could ask for the next change. */
+  @Test
+  void the_names_of_an_soa_record_may_be_as_long_as_members_can_follow() throws Exception {
+    String server = ("a".repeat(63) + ".").repeat(3) + "a".repeat(50) + ".";
+    int left = 310 - (zone.length() + 2) - (server.length() + 1) - 2;
+    String text = "$TTL 60\n@ SOA " + server + " %s. 1 3600 600 1209600 60\n@ NS ns.example.\n";
+    Path file =
+        Files.writeString(folder.resolve("long.zone"), text.formatted("b".repeat(left + 1)));
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("take 311 octets");
+
+    Files.writeString(file, text.formatted("b".repeat(left)));
+    cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(0);
+    write("first");
+    Record longer =
+        Record.fromString(
+            Name.fromString(zone + "."),
+            Type.SOA,
+            DClass.IN,
+            60,
+            server + " b." + server.replace('a', 'b') + " 1 3600 600 1209600 60",
+            null);
+    assertThat(Updates.sendOverTcp(leaderAddress(), Updates.replace(key, zone, longer)))
+        .isEqualTo("REFUSED");
+    write("second");
+    cluster.kill(cluster.awaitWhole().leader(), What.BOTH, Signal.KILL);
+
+    assertThat(atTheLeader("second")).containsExactly(ADDRESS);
   }
 
   @Test

@@ -107,6 +107,16 @@ final class ColdStandbyTest {
   }
 
   @Test
+  void nor_is_half_a_zone_file_carried_along() throws IOException {
+    new Leader(1).serving().close();
+    Files.createFile(volume.resolve("term-1/tmp-EIqjlGxb7b"));
+
+    new Leader(2).serving().close();
+
+    assertThat(volume.resolve("term-2")).isDirectoryNotContaining("glob:**/tmp-*");
+  }
+
+  @Test
   void what_else_is_on_the_volume_stays_and_counts_for_nothing() throws IOException {
     try (Leader first = new Leader(1).serving()) {
       first.add("first.example.com A " + ADDRESS).expect(0);

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Zones that people write into the cluster file, or take out of it, at the worst moment. */
@@ -343,14 +345,17 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     cluster.start(standbys.getLast());
   }
 
-  /**
-   * Its one record is too large for a transfer, so it is taken back, which needs a second member.
-   */
+  /** The only standby dies while it gets the zone, and to take that back needs a second member. */
   @Test
-  void and_while_a_zone_is_made_that_it_cannot_get() throws Exception {
+  void and_while_a_zone_is_made_that_nobody_else_has() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     String before = Files.readString(file);
-    Path seed = zoneFile(TOO_LARGE, 1);
+    Path seed =
+        zoneFile(
+            IntStream.range(0, 100_000)
+                .mapToObj(i -> "host-" + i + " A " + ADDRESS)
+                .collect(Collectors.joining("\n")),
+            1);
     List<String> standbys = cluster.awaitWhole().standbys();
     String big = zone;
     zone = LocalCluster.ZONE;
@@ -379,7 +384,8 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
-  void a_leader_that_is_alone_refuses_such_a_zone() throws Exception {
+  void a_zone_that_no_member_could_get_is_refused_also_by_a_leader_that_is_alone()
+      throws Exception {
     try (LocalCluster alone =
         LocalCluster.up("--primaries", "1", "--secondaries", "0", "--min-in-sync", "1")) {
       String seed = zoneFile(TOO_LARGE, 1).toString();

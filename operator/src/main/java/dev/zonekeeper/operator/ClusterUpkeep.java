@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -161,11 +162,40 @@ final class ClusterUpkeep {
     for (HasMetadata object : objects.kept()) {
       HasMetadata _ = apply(object, false);
     }
+    Optional<Obstacle> leaving = lease.flatMap(now -> beforePodsGo(plan, primaries, now));
     for (HasMetadata object : objects.owned()) {
-      HasMetadata _ = apply(object, false);
+      if (leaving.isEmpty() || !isPrimaries(object, plan)) {
+        HasMetadata _ = apply(object, false);
+      }
     }
     objects.unwanted().forEach(one -> client.resource(one).delete());
-    return Optional.empty();
+    return leaving;
+  }
+
+  private static boolean isPrimaries(HasMetadata object, ClusterPlan plan) {
+    return object instanceof StatefulSet
+        && object.getMetadata().getName().equals(plan.name(Kind.PRIMARY));
+  }
+
+  /**
+   * The cluster file says who shall go, and the leader takes them out of the primary set when those
+   * who stay have all data. Until then one of them may come to be the only one who has.
+   */
+  private static Optional<Obstacle> beforePodsGo(
+      ClusterPlan plan, StatefulSet primaries, Lease lease) {
+    int now = primaries == null ? 0 : primaries.getSpec().getReplicas();
+    List<String> needed =
+        IntStream.range(plan.replicas(Kind.PRIMARY), now)
+            .mapToObj(i -> plan.name(Kind.PRIMARY) + "-" + i)
+            .filter(name -> lease.primaries().contains(name) || lease.isHeldBy(name))
+            .toList();
+    return needed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Obstacle(
+                "Waiting",
+                "pods go when the leader has taken their members out of the primary set: "
+                    + String.join(", ", needed)));
   }
 
   private Stream<Pod> pods(ClusterPlan plan) {
@@ -204,9 +234,7 @@ final class ClusterUpkeep {
     boolean isAnother = false;
     for (HasMetadata object : objects.owned()) {
       HasMetadata next = apply(object, true);
-      if (primaries != null
-          && next instanceof StatefulSet set
-          && set.getMetadata().getName().equals(plan.name(Kind.PRIMARY))) {
+      if (primaries != null && isPrimaries(next, plan) && next instanceof StatefulSet set) {
         isAnother = !set.getSpec().getTemplate().equals(primaries.getSpec().getTemplate());
       }
     }
@@ -217,10 +245,14 @@ final class ClusterUpkeep {
   private Optional<Obstacle> beforePodsAreReplaced(
       Bind9Cluster cluster, ClusterPlan plan, StatefulSet primaries, Optional<Lease> lease)
       throws IOException {
+    if (lease.isPresent() && !plan.hasVolumes() && plan.replicas(Kind.PRIMARY) < 2) {
+      return refused(
+          "primary.replicas: with emptyDir all data is in the pod of the only primary, and that would be replaced; make it 2 or more");
+    }
     if (lease.isEmpty() || ClusterView.isChanging(primaries)) {
       return Optional.empty();
     }
-    int all = primaries.getSpec().getReplicas();
+    int all = Math.min(primaries.getSpec().getReplicas(), plan.replicas(Kind.PRIMARY));
     int inSync = lease.get().inSync().size();
     if (isToBeMended(cluster, plan, primaries, lease.get())) {
       return Optional.empty();

@@ -264,9 +264,9 @@ public final class Gateway {
         refuse(message, exchange, Rcode.FORMERR, ExtendedError.OTHER, SOA_UNREADABLE);
         return;
       }
-      if (SoaUpdate.expiresTooSoon(message, update.name())) {
-        refuse(
-            message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, SoaUpdate.EXPIRES_TOO_SOON);
+      Optional<String> objection = SoaUpdate.objection(message, update.name());
+      if (objection.isPresent()) {
+        refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, objection.get());
         return;
       }
     }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -174,11 +175,23 @@ public record Changes(
     if (staying.size() >= primaries.getSpec().getReplicas()) {
       return Optional.empty();
     }
-    // Kubernetes takes those with the highest numbers away at once, whoever is in sync.
+    // Those with the highest numbers go, whoever is in sync.
     long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
     return when(
-        left < plan.minInSync(),
-        "primary.replicas: of the %d that would stay %d are ready and in sync, and minInSync is %d; it is done when more are"
-            .formatted(staying.size(), left, plan.minInSync()));
+            left < plan.minInSync(),
+            "primary.replicas: of the %d that would stay %d are ready and in sync, and minInSync is %d; it is done when more are"
+                .formatted(staying.size(), left, plan.minInSync()))
+        .or(() ->
+            when(
+                left == plan.minInSync() && arePodsReplaced(),
+                "primary.replicas: pods are being replaced, and the next one would be needed for writes; leave it at %d until that is done or taken back"
+                    .formatted(primaries.getSpec().getReplicas())));
+  }
+
+  /** A change that has got stuck at the last pod goes on to the others when that one is gone. */
+  private boolean arePodsReplaced() {
+    StatefulSetStatus status = primaries.getStatus();
+    return status != null
+        && !Objects.equals(status.getCurrentRevision(), status.getUpdateRevision());
   }
 }

@@ -142,7 +142,8 @@ public record ClusterPlan(
     return spec.storage() == null ? new Storage(null, null, null) : spec.storage();
   }
 
-  boolean hasVolumes() {
+  /** Whether the data of members outlives their pods. */
+  public boolean hasVolumes() {
     return !"emptyDir".equals(storage().type());
   }
 

@@ -1,0 +1,170 @@
+package dev.zonekeeper.e2e;
+
+import static dev.zonekeeper.e2e.OperatorOnApi.SOON;
+import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.zonekeeper.kubernetes.ApiServer;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * In which order the operator takes primaries away. The test writes what members and kubelets
+ * would, so each moment lasts as long as it is looked at.
+ */
+@ExtendWith(ApiServer.Extension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FewerPrimariesTest {
+  private static final String NAMESPACE = "fewer";
+  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
+  private final ApiServer api;
+  private OperatorOnApi operator;
+  private String cluster;
+
+  FewerPrimariesTest(ApiServer api) {
+    this.api = api;
+  }
+
+  @BeforeAll
+  void anOperator() throws Exception {
+    operator = OperatorOnApi.in(api, NAMESPACE);
+  }
+
+  @AfterAll
+  void close() {
+    operator.close();
+  }
+
+  @Test
+  void pods_go_when_their_members_are_out_of_the_primary_set() {
+    threePrimaries("orderly", "");
+
+    declare("primary: {replicas: 1}");
+
+    awaitMessage("out of the primary set: orderly-primary-1, orderly-primary-2");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+    assertThat(operator.getIn(NAMESPACE, "v1", "ConfigMap", cluster).at("/data").toString())
+        .doesNotContain("orderly-primary-2");
+
+    leaseOf(1);
+
+    await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 1);
+  }
+
+  @Test
+  void the_only_pod_that_would_have_the_data_is_not_replaced() {
+    String storage = "storage: {type: emptyDir}";
+    threePrimaries("volatile", storage);
+    JsonNode before = primaries().at("/spec");
+
+    declare("primary: {replicas: 1, resources: {requests: {cpu: 1m}}}, " + storage);
+
+    awaitMessage("with emptyDir all data is in the pod of the only primary");
+    assertThat(primaries().at("/spec")).isEqualTo(before);
+  }
+
+  @Test
+  void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
+    threePrimaries("stuck", "");
+    var _ =
+        operator
+            .client()
+            .apps()
+            .statefulSets()
+            .inNamespace(NAMESPACE)
+            .withName("stuck-primary")
+            .subresource("status")
+            .patch(
+                MERGE,
+                """
+                {"status": {"replicas": 3, "currentRevision": "good", "updateRevision": "bad"}}
+                """);
+
+    declare("primary: {replicas: 2}");
+
+    awaitMessage("pods are being replaced");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  private void threePrimaries(String name, String more) {
+    cluster = name;
+    declare(more);
+    await().atMost(SOON).until(() -> primaries().has("spec"));
+    members(3).forEach(this::readyPod);
+    leaseOf(3);
+  }
+
+  private void declare(String spec) {
+    operator.apply(manifest("Bind9Cluster", cluster, spec));
+  }
+
+  private void awaitMessage(String words) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(operator.message("Bind9Cluster", cluster)).contains(words));
+  }
+
+  private JsonNode primaries() {
+    return operator.getIn(NAMESPACE, "apps/v1", "StatefulSet", cluster + "-primary");
+  }
+
+  private List<String> members(int count) {
+    return IntStream.range(0, count).mapToObj(i -> cluster + "-primary-" + i).toList();
+  }
+
+  private void readyPod(String name) {
+    operator.apply(
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: %s, labels: {zonekeeper.dev/cluster: %s}}
+        spec: {serviceAccountName: %2$s, containers: [{name: zonekeeper, image: none}]}
+        """
+            .formatted(name, cluster));
+    var _ =
+        operator
+            .client()
+            .pods()
+            .inNamespace(NAMESPACE)
+            .withName(name)
+            .subresource("status")
+            .patch(
+                MERGE,
+                """
+                {"status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+                """);
+  }
+
+  /** The first of them leads, and all are in sync. */
+  private void leaseOf(int count) {
+    List<String> all = members(count);
+    operator.apply(
+        """
+        apiVersion: coordination.k8s.io/v1
+        kind: Lease
+        metadata:
+          name: %s
+          annotations:
+            zonekeeper.dev/revision: "1"
+            zonekeeper.dev/primaries: %s
+            zonekeeper.dev/in-sync: %s
+        spec: {holderIdentity: %s, leaseTransitions: 1, leaseDurationSeconds: 5, renewTime: "2026-01-01T00:00:00.000000Z"}
+        """
+            .formatted(
+                cluster,
+                String.join(",", all),
+                all.stream().map(one -> one + "=1").collect(Collectors.joining(",")),
+                all.getFirst()));
+  }
+}
