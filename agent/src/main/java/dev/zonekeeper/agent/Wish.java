@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.xbill.DNS.Name;
 
 /**
@@ -16,6 +17,8 @@ import org.xbill.DNS.Name;
  * @param rights the same zones, with who may change and who may transfer them
  */
 record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneSpec> rights) {
+  private static final int OCTETS_OF_A_RIGHT = 80;
+
   private static final SecureRandom RANDOM = new SecureRandom();
 
   static Wish of(ClusterFile file) {
@@ -30,10 +33,14 @@ record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneS
     return zones.isEmpty() && file.keys().isEmpty();
   }
 
-  /** Of all zones together: grants, and keys that may transfer. */
+  /** Of all zones together: grants, and keys that may transfer. A long one counts as several. */
   long numberOfRights() {
     return rights.values().stream()
-        .mapToLong(z -> z.grants().size() + z.transferKeys().size())
+        .flatMapToInt(zone ->
+            IntStream.concat(
+                zone.grants().stream().mapToInt(one -> one.key().length() + one.rule().length()),
+                zone.transferKeys().stream().mapToInt(Name::length)))
+        .mapToLong(octets -> Math.ceilDiv(octets, OCTETS_OF_A_RIGHT))
         .sum();
   }
 

@@ -226,7 +226,7 @@ final class Wishes {
     if (wish.numberOfRights() > most) {
       catalog.become(now, now.with(fewerRights(now, wish, _ -> true)));
       throw new NotMeant(
-          "the cluster file asks for %d rights of keys in zones, and %s has memory for %d; a key that may transfer counts for each zone"
+          "the cluster file asks for %d rights of keys in zones, and %s has memory for %d; a key that may transfer counts for each zone, and a right for each 80 characters"
               .formatted(wish.numberOfRights(), parts.name(), most));
     }
     now = catalog.become(now, now.with(otherRights(now, wish)));
@@ -254,11 +254,12 @@ final class Wishes {
     if (names.isEmpty()) {
       return now;
     }
-    if (!parts.cluster().current().digest().equals(wish.file().digest())) {
-      throw new NotCommittedException("the cluster file has changed again");
-    }
     if (parts.cluster().isStandIn()) { // this member may have missed files that named them again
       throw new NotCommittedException("no zone is removed while the cluster file cannot be used");
+    }
+    // Second: the file may have been mended just now.
+    if (!parts.cluster().current().digest().equals(wish.file().digest())) {
+      throw new NotCommittedException("the cluster file has changed again");
     }
     LOG.info("removing {}", names);
     Catalog gone = catalog.become(now, now.with(Stage.GONE, names));

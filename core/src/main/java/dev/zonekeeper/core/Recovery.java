@@ -2,6 +2,7 @@ package dev.zonekeeper.core;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,13 @@ sealed interface Recovery {
       return new Wait(
           "there is no lease; " + leader.get().id().name() + ", which leads, makes it anew");
     }
+    Optional<Claim> stranger =
+        claims.values().stream().filter(c -> isOfAnotherCluster(c, newest)).findFirst();
+    if (leader.isEmpty() && stranger.isPresent()) {
+      return new Wait(
+          "the disks of %s and of %s may be of two clusters of one name, whose epochs say nothing about each other; wipe those of the earlier one, or choose the member whose data counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
+              .formatted(candidates.getFirst().id().name(), stranger.get().id().name()));
+    }
     List<String> silent =
         candidates.stream()
             .filter(c -> !c.healthy() || c.progress().isEmpty())
@@ -205,6 +213,20 @@ sealed interface Recovery {
         leader.isPresent()
             ? "the lease was gone, and it leads"
             : "the lease was gone; of the members in sync it holds the highest serials");
+  }
+
+  /**
+   * Whether it is in sync by a lease that has no disk in common with that one, and other disks for
+   * the same member. A cluster that is begun anew counts its epochs from 1, so a volume that is
+   * left from the one before would pass for the newest.
+   */
+  private static boolean isOfAnotherCluster(Claim claim, Lease newest) {
+    return claim
+        .lastLease()
+        .filter(own -> own.isInSync(claim.id()))
+        .filter(own -> Collections.disjoint(own.inSync(), newest.inSync()))
+        .filter(own -> !Collections.disjoint(own.inSyncNames(), newest.inSyncNames()))
+        .isPresent();
   }
 
   private static Lease lease(

@@ -4,6 +4,7 @@ import static dev.zonekeeper.core.Play.A;
 import static dev.zonekeeper.core.Play.B;
 import static dev.zonekeeper.core.Play.C;
 import static dev.zonekeeper.core.Play.OLD_A;
+import static dev.zonekeeper.core.Play.OLD_C;
 import static dev.zonekeeper.core.Play.claim;
 import static dev.zonekeeper.core.Play.fresh;
 import static dev.zonekeeper.core.Play.freshClaim;
@@ -358,6 +359,17 @@ class DeletedLeaseTest {
     Play b = says(says(withoutLease(B, last, 10), freshClaim(A)), claim(C, last, 9));
     assertThat(b.role()).isEqualTo(new Role.Following());
     assertThat(b.standing().why()).contains("failover --force");
+  }
+
+  /** To it the lease of the running cluster looks like one from a backup. */
+  @Test
+  void aDiskOfAnEarlierClusterOfThisNameDoesNotPassForTheNewest() {
+    Lease earlier = lease(12).inSync(OLD_A, OLD_C).build();
+    Lease running = lease(2).inSync(A, B, C).build();
+    Play a = withoutLease(OLD_A, earlier, 10);
+    says(says(a, leading(claim(B, running, 5))), claim(C, running, 5));
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.standing().why()).contains("two clusters of one name");
   }
 
   @Test

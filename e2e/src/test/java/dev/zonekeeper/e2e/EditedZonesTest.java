@@ -130,6 +130,29 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     }
   }
 
+  @Test
+  void so_are_fewer_that_are_long() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    String below = ("." + "x".repeat(60)).repeat(3) + "." + LocalCluster.ZONE + ". TXT";
+    LocalCluster.edit(
+        file,
+        whole -> {
+          for (int i = 0; i < 17_000; i++) {
+            whole
+                .withArray("/keys/0/grants")
+                .addObject()
+                .put("zone", LocalCluster.ZONE)
+                .put("rule", "name h" + i + below);
+          }
+        });
+    try {
+      awaitWords("rights of keys in zones");
+    } finally {
+      Files.writeString(file, before);
+    }
+  }
+
   /** As an older copy of the file would, or one list in the place of another. */
   @Test
   void a_file_that_takes_most_zones_away_at_once_takes_none() throws Exception {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -111,21 +112,25 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
           .wishes(place)
           .onlyRightsThat((namespace, zone) ->
               providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true))
-                  || waitsForItsProvider(namespace, zone, place));
+                  || isLetInByItsProvider(namespace, zone, place));
     } catch (NotReady | IOException | ConfigException later) {
       LOG.info("the keys of {} are looked at later: {}", place, later.getMessage());
     }
   }
 
-  /** Who makes a provider anew has taken no right from anybody. */
-  private boolean waitsForItsProvider(String namespace, Name name, Place place) {
+  /** Who makes a provider anew, or has it name another cluster, has taken no right from anybody. */
+  private boolean isLetInByItsProvider(String namespace, Name name, Place place) {
     return resources
         .in(namespace, DnsZone.class)
         .filter(zone -> Clusters.placeWas(zone).equals(Optional.of(place)))
         .filter(zone -> ZoneClaims.name(zone).equals(name))
         .map(zone -> zone.getSpec().clusterProviderRef())
-        .anyMatch(
-            ref -> ref != null && resources.find(ClusterBind9Provider.class, null, ref).isEmpty());
+        .filter(Objects::nonNull)
+        .anyMatch(ref ->
+            resources
+                .find(ClusterBind9Provider.class, null, ref)
+                .map(one -> Tenancy.allows(one.getSpec(), namespace, name, true))
+                .orElse(true));
   }
 
   private Stream<DnsZone> zones(ClusterBind9Provider provider) {

@@ -95,10 +95,12 @@ public final class ConfigWatch<T> {
 
   private Loaded<T> first(Supplier<Optional<T>> lastGood) throws ConfigException {
     try {
-      return load();
+      Loaded<T> loaded = load();
+      isWrong = false;
+      return loaded;
     } catch (ConfigException wrong) {
       T content = lastGood.get().orElseThrow(() -> wrong);
-      watchedKeys = List.copyOf(keyFiles.apply(content));
+      watchedKeys = keyFiles.apply(content).stream().distinct().toList();
       seen = "";
       return withKeys(content);
     }
@@ -135,6 +137,7 @@ public final class ConfigWatch<T> {
     if (isNew) {
       current = next;
     }
+    isWrong = false; // not before: who is told so takes the current content for that of the file
     return isNew;
   }
 
@@ -169,8 +172,7 @@ public final class ConfigWatch<T> {
     } catch (IOException e) {
       throw inWords(e);
     }
-    isWrong = false;
-    watchedKeys = List.copyOf(keyFiles.apply(content));
+    watchedKeys = keyFiles.apply(content).stream().distinct().toList();
     seen = ofFiles + fingerprint(watchedKeys);
     return withKeys(content);
   }

@@ -164,7 +164,7 @@ public record Changes(
     if (primaries == null) {
       return when(
               !plan.hasVolumes(),
-              "the cluster of this name that was here before had its data in its pods: delete the Lease %s to begin anew"
+              "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"
                   .formatted(plan.name()))
           .or(() ->
               when(
