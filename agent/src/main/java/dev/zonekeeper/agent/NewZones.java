@@ -178,6 +178,7 @@ final class NewZones {
     long epoch = catalog.epoch();
     Map<Name, ZoneSerials> serials = new HashMap<>();
     for (Name name : names) {
+      boolean isBeingSigned = parts.local().isBeingSigned(name); // first: it may be done soon
       Signatures signatures = new Signatures();
       if (!isGivenOut(name, signatures::take, wish)) {
         continue;
@@ -207,6 +208,11 @@ final class NewZones {
                             .formatted(sign),
                         wish),
                 () -> serials.put(name, ZoneSerials.after(earlier, epoch)));
+      } else if (isBeingSigned) {
+        refused.add(
+            name,
+            "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done",
+            wish);
       } else if (last.isEmpty() || came.isAtLeast(last.get())) {
         serials.put(name, new ZoneSerials.Fixed(came));
       } else {

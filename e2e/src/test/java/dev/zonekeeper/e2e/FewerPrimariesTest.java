@@ -57,7 +57,7 @@ class FewerPrimariesTest {
     assertThat(operator.getIn(NAMESPACE, "v1", "ConfigMap", cluster).at("/data").toString())
         .doesNotContain("orderly-primary-2");
 
-    leaseOf(1);
+    leaseOf(1, 1);
 
     await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 1);
   }
@@ -97,12 +97,24 @@ class FewerPrimariesTest {
     assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
   }
 
+  @Test
+  void nor_are_more_copies_asked_for_than_there_are() {
+    threePrimaries("greedy", "");
+    leaseOf(3, 2);
+
+    declare("primary: {replicas: 5}, minInSync: 3");
+
+    awaitMessage("2 are in sync, and with 3 writes would stop");
+    leaseOf(3, 3);
+    await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 5);
+  }
+
   private void threePrimaries(String name, String more) {
     cluster = name;
     declare(more);
     await().atMost(SOON).until(() -> primaries().has("spec"));
     members(3).forEach(this::readyPod);
-    leaseOf(3);
+    leaseOf(3, 3);
   }
 
   private void declare(String spec) {
@@ -146,8 +158,8 @@ class FewerPrimariesTest {
                 """);
   }
 
-  /** The first of them leads, and all are in sync. */
-  private void leaseOf(int count) {
+  /** The first of them leads. */
+  private void leaseOf(int count, int inSync) {
     List<String> all = members(count);
     operator.apply(
         """
@@ -164,7 +176,7 @@ class FewerPrimariesTest {
             .formatted(
                 cluster,
                 String.join(",", all),
-                all.stream().map(one -> one + "=1").collect(Collectors.joining(",")),
+                all.stream().limit(inSync).map(one -> one + "=1").collect(Collectors.joining(",")),
                 all.getFirst()));
   }
 }

@@ -87,6 +87,19 @@ final class StaticZonesTest {
     assertThat(Answers.at(leader(cluster).dnsAddress(), "first." + zone, "A")).hasSize(1);
   }
 
+  /** named would go on with it, and give it another serial. */
+  @Test
+  void one_that_was_copied_while_its_bind_was_signing_it_is_refused() throws Exception {
+    Program.assumeInstalled("dnssec-signzone");
+    run("dnssec-keygen -q -a ECDSAP256SHA256 " + zone);
+    String hosts = "@ TYPE65534 \\# 5 0D12340000\n$GENERATE 1-15000 w$ A 192.0.2.1\nlast";
+
+    Program.Outcome added =
+        EXTENSION.cluster().zonekeeper("zone add", zone, "--file", signed(65_535, hosts));
+
+    assertThat(added.expect(2).err()).contains("TYPE65534");
+  }
+
   @Test
   void one_that_a_cluster_of_the_version_before_had_is_served_as_it_is() throws Exception {
     Program.assumeInstalled("dnssec-signzone");
@@ -105,7 +118,7 @@ final class StaticZonesTest {
 
   /** Signed with the key in the folder; a serial that named-checkzone and named read alike. */
   private String signed(long serial, String host) throws IOException {
-    Path file = folder.resolve("zone-" + serial + "-" + host);
+    Path file = Files.createTempFile(folder, "zone-", "");
     Files.writeString(
         file,
         """

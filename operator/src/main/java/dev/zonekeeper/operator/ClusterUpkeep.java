@@ -9,6 +9,7 @@ import dev.zonekeeper.operator.cluster.ClusterPlan;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.cluster.OptionCheck;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -130,16 +131,15 @@ final class ClusterUpkeep {
     boolean hasKey =
         client.secrets().inNamespace(plan.namespace()).withName(plan.name() + "-cluster-key").get()
             != null;
+    Optional<ConfigMap> file =
+        Optional.ofNullable(
+            client.configMaps().inNamespace(plan.namespace()).withName(plan.name()).get());
     Optional<String> refusal =
-        new Changes(plan, primaries, lease, readyPods(plan), hasKey || isFirst).refusal();
+        new Changes(plan, primaries, lease, file, readyPods(plan), hasKey || isFirst).refusal();
     if (refusal.isEmpty() && isNew) {
       refusal = OptionCheck.inWords("secondary.options", OptionCheck.refused(plan.options()));
     }
-    ClusterObjects objects =
-        ClusterObjects.of(
-            plan,
-            Optional.ofNullable(
-                client.configMaps().inNamespace(plan.namespace()).withName(plan.name()).get()));
+    ClusterObjects objects = ClusterObjects.of(plan, file);
     OwnerReference owner = owner(cluster);
     objects.owned().forEach(one -> one.getMetadata().setOwnerReferences(List.of(owner)));
     if (refusal.isPresent()) {

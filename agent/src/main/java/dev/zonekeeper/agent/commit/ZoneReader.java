@@ -133,6 +133,10 @@ final class ZoneReader {
     ZoneSerial current = new ZoneSerial(now.getSerial());
     long ofZone = serials.epochOfZone(raisedIn);
     if (!current.isOf(ofZone) || !serials.haveLeft(2 * RESERVE, current)) {
+      if (serials instanceof ZoneSerials.Fixed fixed) { // no epoch would ever fit
+        throw new SerialRefusedException(
+            "it is static with serial %s, and named has %s".formatted(fixed.serial(), current));
+      }
       long fits = raisedIn + current.epochPast(ofZone) - ofZone;
       if (fits != raisedIn && !readers.isBeingMade()) {
         desk.events().epochWanted(fits);

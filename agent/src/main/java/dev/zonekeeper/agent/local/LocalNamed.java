@@ -262,6 +262,19 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     return Optional.empty();
   }
 
+  /**
+   * Whether a record at the zone's apex says that a BIND was still signing it. This one goes on
+   * with that, also without keys and in a zone that takes no updates.
+   */
+  public boolean isBeingSigned(Name zone) throws IOException, InterruptedException {
+    Message query = Message.newQuery(Record.newRecord(zone, SIGNING_STATE, DClass.IN));
+    Message answer = new Message(pool.exchange(query.toWire(), ANSWER_LIMIT));
+    // Algorithm, key tag, whether it is taken out, whether that is done. Algorithm 0: of NSEC3.
+    return answer.getSection(Section.ANSWER).stream()
+        .map(Record::rdataToWireCanonical)
+        .anyMatch(state -> state.length != 5 || state[0] == 0 || state[4] == 0);
+  }
+
   @Override
   public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
     transfer(zone, TRANSFER_LIMIT, onMessage);

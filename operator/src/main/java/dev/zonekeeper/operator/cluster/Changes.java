@@ -5,6 +5,7 @@ import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Pods;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Timing;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * What would lose data or writes if a cluster became what its resource says.
  *
  * @param primaries those that are there; null: none
+ * @param file the cluster's ConfigMap that is there
  * @param ready the names of the pods that are ready
  * @param hasClusterKey whether there is the Secret that members sign with
  */
@@ -33,6 +35,7 @@ public record Changes(
     ClusterPlan plan,
     StatefulSet primaries,
     Optional<Lease> lease,
+    Optional<ConfigMap> file,
     Set<String> ready,
     boolean hasClusterKey) {
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,40}[a-z0-9])?");
@@ -62,9 +65,19 @@ public record Changes(
   private Optional<String> copies() {
     int all = plan.replicas(Kind.PRIMARY);
     return when(
-        plan.minInSync() > all,
-        "minInSync: expected 1 to %d, the number of primaries, found %d"
-            .formatted(all, plan.minInSync()));
+            plan.minInSync() > all,
+            "minInSync: expected 1 to %d, the number of primaries, found %d"
+                .formatted(all, plan.minInSync()))
+        .or(() -> lease.filter(_ -> primaries != null).flatMap(this::moreCopies));
+  }
+
+  /** Members that are not in the primary set yet come in when they have all data. */
+  private Optional<String> moreCopies(Lease now) {
+    int required = Math.min(plan.minInSync(), now.primaries().size());
+    return when(
+        required > now.inSync().size() && required > Configuration.minInSync(file),
+        "minInSync: %d are in sync, and with %d writes would stop; it is done when more are"
+            .formatted(now.inSync().size(), plan.minInSync()));
   }
 
   private Optional<String> times() {

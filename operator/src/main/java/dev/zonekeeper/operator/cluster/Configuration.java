@@ -63,6 +63,11 @@ final class Configuration {
         .build();
   }
 
+  /** What members have been told; very many if that is not known. */
+  static int minInSync(Optional<ConfigMap> file) {
+    return read(file).path("minInSync").asInt(Integer.MAX_VALUE);
+  }
+
   private static ObjectNode read(Optional<ConfigMap> before) {
     String text = before.map(ConfigMap::getData).map(data -> data.get(FILE)).orElse("{}");
     try {
