@@ -118,7 +118,7 @@ final class NewZones {
     Set<Name> names = added.stream().map(z -> z.spec().zone()).collect(Collectors.toSet());
     Set<Name> notLoaded;
     try {
-      notLoaded = catalog.serve(now.with(added));
+      notLoaded = catalog.serve(now.with(added.stream().map(NewZones::untouched).toList()));
     } finally {
       parts.files().beginNoMore();
     }
@@ -146,6 +146,14 @@ final class NewZones {
     LOG.info("the members hold {} new zone(s); clients get them", names.size());
     catalog.become(made, made.without(notHeld).with(Stage.SERVED, names));
     desk.raiseNew(); // another epoch may have begun meanwhile
+  }
+
+  /**
+   * Static until it is known what it is. In a zone that may take updates when it is loaded, named
+   * deletes signatures as they become due, whatever it is told later.
+   */
+  private static CatalogZone untouched(CatalogZone zone) {
+    return zone.with(zone.spec().withSerials(new ZoneSerials.Fixed(new ZoneSerial(0))));
   }
 
   private List<CatalogZone> seeded(List<CatalogZone> added, Wish wish) throws IOException {

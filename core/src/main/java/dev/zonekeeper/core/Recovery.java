@@ -179,7 +179,7 @@ sealed interface Recovery {
         claims.values().stream().filter(c -> isOfAnotherCluster(c, newest)).findFirst();
     if (leader.isEmpty() && stranger.isPresent()) {
       return new Wait(
-          "the disks of %s and of %s may be of two clusters of one name, whose epochs say nothing about each other; wipe those of the earlier one, or choose the member whose data counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
+          "the disks of %s and of %s may be of two clusters of one name, whose epochs say nothing about each other; choose a member of the one that counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
               .formatted(candidates.getFirst().id().name(), stranger.get().id().name()));
     }
     List<String> silent =

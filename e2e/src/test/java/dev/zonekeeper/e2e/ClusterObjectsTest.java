@@ -36,7 +36,7 @@ class ClusterObjectsTest {
             Serialization.unmarshal(spec, Bind9ClusterSpec.class),
             IMAGE,
             "operator");
-    ClusterObjects objects = ClusterObjects.of(plan, Optional.empty());
+    ClusterObjects objects = ClusterObjects.of(plan, Optional.empty(), 0);
     Map<String, JsonNode> ours = new TreeMap<>();
     Stream.concat(Stream.of(objects.clusterKey()), objects.all().stream())
         .forEach(object -> put(ours, JSON.valueToTree(object)));

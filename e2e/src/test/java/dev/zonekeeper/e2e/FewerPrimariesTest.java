@@ -54,12 +54,23 @@ class FewerPrimariesTest {
 
     awaitMessage("out of the primary set: orderly-primary-1, orderly-primary-2");
     assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
-    assertThat(operator.getIn(NAMESPACE, "v1", "ConfigMap", cluster).at("/data").toString())
-        .doesNotContain("orderly-primary-2");
+    assertThat(clusterFile()).contains("\"primaries\" : 1");
 
     leaseOf(1, 1);
 
     await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 1);
+  }
+
+  @Test
+  void they_are_called_back_while_too_few_of_those_who_stay_are_in_sync() {
+    threePrimaries("recalled", "");
+    declare("primary: {replicas: 2}");
+    awaitMessage("out of the primary set");
+
+    leaseOf(3, 1);
+
+    awaitMessage("of the 2 that would stay 1 are ready and in sync");
+    assertThat(clusterFile()).contains("\"primaries\" : 3");
   }
 
   @Test
@@ -77,19 +88,7 @@ class FewerPrimariesTest {
   @Test
   void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
     threePrimaries("stuck", "");
-    var _ =
-        operator
-            .client()
-            .apps()
-            .statefulSets()
-            .inNamespace(NAMESPACE)
-            .withName("stuck-primary")
-            .subresource("status")
-            .patch(
-                MERGE,
-                """
-                {"status": {"replicas": 3, "currentRevision": "good", "updateRevision": "bad"}}
-                """);
+    podsUpToDate(1);
 
     declare("primary: {replicas: 2}");
 
@@ -114,6 +113,7 @@ class FewerPrimariesTest {
     declare(more);
     await().atMost(SOON).until(() -> primaries().has("spec"));
     members(3).forEach(this::readyPod);
+    podsUpToDate(3);
     leaseOf(3, 3);
   }
 
@@ -127,12 +127,33 @@ class FewerPrimariesTest {
         .untilAsserted(() -> assertThat(operator.message("Bind9Cluster", cluster)).contains(words));
   }
 
+  private String clusterFile() {
+    return operator.getIn(NAMESPACE, "v1", "ConfigMap", cluster).at("/data/cluster.json").asText();
+  }
+
   private JsonNode primaries() {
     return operator.getIn(NAMESPACE, "apps/v1", "StatefulSet", cluster + "-primary");
   }
 
   private List<String> members(int count) {
     return IntStream.range(0, count).mapToObj(i -> cluster + "-primary-" + i).toList();
+  }
+
+  private void podsUpToDate(int count) {
+    var _ =
+        operator
+            .client()
+            .apps()
+            .statefulSets()
+            .inNamespace(NAMESPACE)
+            .withName(cluster + "-primary")
+            .subresource("status")
+            .patch(
+                MERGE,
+                """
+                {"status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "updatedReplicas": %d}}
+                """
+                    .formatted(count));
   }
 
   private void readyPod(String name) {

@@ -8,6 +8,7 @@ import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -87,6 +88,19 @@ final class StaticZonesTest {
     assertThat(Answers.at(leader(cluster).dnsAddress(), "first." + zone, "A")).hasSize(1);
   }
 
+  /** BIND takes signatures for due a week before they expire. */
+  @Test
+  void so_is_one_whose_signatures_expire_in_a_few_days() throws Exception {
+    Program.assumeInstalled("dnssec-signzone");
+    LocalCluster cluster = EXTENSION.cluster();
+    run("dnssec-keygen -q -a ECDSAP256SHA256 " + zone);
+    String file = signed(2026121731, "first", Duration.ofDays(5));
+
+    cluster.zonekeeper("zone add", zone, "--file", file).expect(0);
+
+    assertSameEverywhere(cluster, 2026121731);
+  }
+
   /** named would go on with it, and give it another serial. */
   @Test
   void one_that_was_copied_while_its_bind_was_signing_it_is_refused() throws Exception {
@@ -118,6 +132,10 @@ final class StaticZonesTest {
 
   /** Signed with the key in the folder; a serial that named-checkzone and named read alike. */
   private String signed(long serial, String host) throws IOException {
+    return signed(serial, host, Duration.ofDays(30));
+  }
+
+  private String signed(long serial, String host, Duration valid) throws IOException {
     Path file = Files.createTempFile(folder, "zone-", "");
     Files.writeString(
         file,
@@ -129,7 +147,7 @@ final class StaticZonesTest {
         %s IN A 192.0.2.1
         """
             .formatted(serial, host));
-    run("dnssec-signzone -S -z -P -o %s %s".formatted(zone, file));
+    run("dnssec-signzone -S -z -P -e now+%d -o %s %s".formatted(valid.toSeconds(), zone, file));
     return file + ".signed";
   }
 

@@ -139,13 +139,17 @@ final class ClusterUpkeep {
     if (refusal.isEmpty() && isNew) {
       refusal = OptionCheck.inWords("secondary.options", OptionCheck.refused(plan.options()));
     }
-    ClusterObjects objects = ClusterObjects.of(plan, file);
+    int pods = primaries == null ? 0 : primaries.getSpec().getReplicas();
+    ClusterObjects objects = ClusterObjects.of(plan, file, pods);
     OwnerReference owner = owner(cluster);
     objects.owned().forEach(one -> one.getMetadata().setOwnerReferences(List.of(owner)));
     if (refusal.isPresent()) {
       if (primaries != null) {
         // Members go on as they are, and clients must find them.
         objects.owned().stream().filter(Service.class::isInstance).forEach(this::make);
+        // Who was about to go may lead now, and members follow nobody whom their file lacks.
+        file.flatMap(there -> ClusterObjects.withAllPrimaries(plan, there, pods))
+            .ifPresent(back -> apply(back, false));
       }
       return refused(refusal.get());
     }
@@ -162,7 +166,7 @@ final class ClusterUpkeep {
     for (HasMetadata object : objects.kept()) {
       HasMetadata _ = apply(object, false);
     }
-    Optional<Obstacle> leaving = lease.flatMap(now -> beforePodsGo(plan, primaries, now));
+    Optional<Obstacle> leaving = lease.flatMap(now -> beforePodsGo(plan, pods, now));
     for (HasMetadata object : objects.owned()) {
       if (leaving.isEmpty() || !isPrimaries(object, plan)) {
         HasMetadata _ = apply(object, false);
@@ -181,11 +185,9 @@ final class ClusterUpkeep {
    * The cluster file says who shall go, and the leader takes them out of the primary set when those
    * who stay have all data. Until then one of them may come to be the only one who has.
    */
-  private static Optional<Obstacle> beforePodsGo(
-      ClusterPlan plan, StatefulSet primaries, Lease lease) {
-    int now = primaries == null ? 0 : primaries.getSpec().getReplicas();
+  private static Optional<Obstacle> beforePodsGo(ClusterPlan plan, int pods, Lease lease) {
     List<String> needed =
-        IntStream.range(plan.replicas(Kind.PRIMARY), now)
+        IntStream.range(plan.replicas(Kind.PRIMARY), pods)
             .mapToObj(i -> plan.name(Kind.PRIMARY) + "-" + i)
             .filter(name -> lease.primaries().contains(name) || lease.isHeldBy(name))
             .toList();

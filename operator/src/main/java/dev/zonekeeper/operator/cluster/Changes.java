@@ -75,8 +75,10 @@ public record Changes(
   private Optional<String> moreCopies(Lease now) {
     int required = Math.min(plan.minInSync(), now.primaries().size());
     return when(
-        required > now.inSync().size() && required > Configuration.minInSync(file),
-        "minInSync: %d are in sync, and with %d writes would stop; it is done when more are"
+        plan.spec().minInSync() != null
+            && required > now.inSync().size()
+            && required > Configuration.minInSync(file),
+        "minInSync: %d are in sync, and with %d writes would stop; it is done when more are. What is to bring them back must be a change of its own"
             .formatted(now.inSync().size(), plan.minInSync()));
   }
 
@@ -197,14 +199,18 @@ public record Changes(
         .or(() ->
             when(
                 left == plan.minInSync() && arePodsReplaced(),
-                "primary.replicas: pods are being replaced, and the next one would be needed for writes; leave it at %d until that is done or taken back"
+                "primary.replicas: pods are being replaced, and the next one would be needed for writes; leave it at %d until all pods are of one kind"
                     .formatted(primaries.getSpec().getReplicas())));
   }
 
-  /** A change that has got stuck at the last pod goes on to the others when that one is gone. */
+  /**
+   * A change that has got stuck at the last pod goes on to the others when that one is gone. One
+   * that is being taken back has the same revision as before, and pods that are not of it.
+   */
   private boolean arePodsReplaced() {
     StatefulSetStatus status = primaries.getStatus();
-    return status != null
-        && !Objects.equals(status.getCurrentRevision(), status.getUpdateRevision());
+    return status == null
+        || !primaries.getMetadata().getGeneration().equals(status.getObservedGeneration())
+        || ClusterPlan.orElse(status.getUpdatedReplicas(), 0) < status.getReplicas();
   }
 }

@@ -28,12 +28,13 @@ public record ClusterObjects(
    * In the order in which they are to be made.
    *
    * @param file the cluster's ConfigMap that is there
-   * @throws IllegalArgumentException that is damaged
+   * @param primaries how many pods of that kind there are now
+   * @throws IllegalArgumentException the file is damaged
    */
-  public static ClusterObjects of(ClusterPlan plan, Optional<ConfigMap> file) {
+  public static ClusterObjects of(ClusterPlan plan, Optional<ConfigMap> file, int primaries) {
     List<HasMetadata> kept = new ArrayList<>();
     if (plan.pods().serviceAccountName() == null) {
-      kept.addAll(Protection.account(plan));
+      kept.addAll(Protection.account(plan, primaries));
     }
     kept.add(Configuration.file(plan, file));
     List<HasMetadata> owned = new ArrayList<>();
@@ -51,6 +52,16 @@ public record ClusterObjects(
     }
     return new ClusterObjects(
         Configuration.clusterKey(plan), Configuration.made(plan), kept, owned, unwanted);
+  }
+
+  /**
+   * The ConfigMap that is there, with that many primaries again; empty if it has no fewer.
+   *
+   * @throws IllegalArgumentException it is damaged
+   */
+  public static Optional<ConfigMap> withAllPrimaries(
+      ClusterPlan plan, ConfigMap file, int primaries) {
+    return Configuration.withAtLeast(primaries, plan, file);
   }
 
   /** All that there shall be, but for the cluster key. */

@@ -63,6 +63,20 @@ final class Configuration {
         .build();
   }
 
+  static Optional<ConfigMap> withAtLeast(int primaries, ClusterPlan plan, ConfigMap before) {
+    ObjectNode file = read(Optional.of(before));
+    if (file.path("primaries").asInt(primaries) >= primaries) {
+      return Optional.empty();
+    }
+    file.put("primaries", primaries).put("revision", file.path("revision").asInt() + 1);
+    return Optional.of(
+        new ConfigMapBuilder()
+            .withMetadata(plan.metadata(plan.name()))
+            .withData(before.getData())
+            .addToData(FILE, file.toPrettyString() + "\n")
+            .build());
+  }
+
   /** What members have been told; very many if that is not known. */
   static int minInSync(Optional<ConfigMap> file) {
     return read(file).path("minInSync").asInt(Integer.MAX_VALUE);

@@ -110,15 +110,17 @@ final class Protection {
   /**
    * The members' account and its rights. They outlive the cluster: a pod that ends without rights
    * could not be taken out of the in-sync set.
+   *
+   * @param primaries how many pods of that kind there are now, of which some may be about to go
    */
-  static List<HasMetadata> account(ClusterPlan plan) {
+  static List<HasMetadata> account(ClusterPlan plan, int primaries) {
     ObjectMeta metadata = plan.metadata(plan.name());
     return List.of(
         new ServiceAccountBuilder()
             .withMetadata(metadata)
             .withAutomountServiceAccountToken(false)
             .build(),
-        new RoleBuilder().withMetadata(metadata).withRules(rules(plan)).build(),
+        new RoleBuilder().withMetadata(metadata).withRules(rules(plan, primaries)).build(),
         new RoleBindingBuilder()
             .withMetadata(metadata)
             .withNewRoleRef("rbac.authorization.k8s.io", "Role", plan.name())
@@ -126,11 +128,13 @@ final class Protection {
             .build());
   }
 
-  private static List<PolicyRule> rules(ClusterPlan plan) {
+  private static List<PolicyRule> rules(ClusterPlan plan, int primaries) {
     String name = plan.name();
     List<String> pods = new ArrayList<>();
     for (Kind kind : Kind.values()) {
-      for (int i = 0; i < plan.replicas(kind); i++) {
+      for (int i = 0;
+          i < Math.max(plan.replicas(kind), kind == Kind.PRIMARY ? primaries : 0);
+          i++) {
         pods.add(plan.name(kind) + "-" + i);
       }
     }
