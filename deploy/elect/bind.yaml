@@ -77,7 +77,7 @@ data:
     done
     rm -rf "$new/old"
     if [ -n "$last" ]; then
-      rm -f "term-$last"/tmp-* # named was killed as it wrote the zone
+      rm -f "term-$last"/{tmp-*,*.jnw} # named was killed as it wrote the zone, or shortened the journal
       cp -R "term-$last/." "$new"
     elif own=$(grep -Ex 'example\.com(\.jnl)?' <<<"$all"); then
       cp $own "$new" # a zone that you have put on the volume

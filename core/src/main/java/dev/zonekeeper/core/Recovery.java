@@ -2,7 +2,6 @@ package dev.zonekeeper.core;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +48,14 @@ sealed interface Recovery {
     Optional<Lease> newest = newest(claims.values());
     Set<String> toBeHeard = toBeHeard(newest, claims.values());
     Set<String> missing = new TreeSet<>(toBeHeard);
+    // The store's may be no older state of that one, but the lease of a cluster that runs.
+    s.outdated
+        .map(Event.SeenLease::lease)
+        .filter(there -> newest.filter(kept -> knowsNoDiskOf(kept, there)).isPresent())
+        .ifPresent(there ->
+            there.inSyncNames().stream()
+                .filter(s.settings.wantedPrimaries()::contains)
+                .forEach(missing::add));
     missing.removeAll(claims.keySet());
     if (!missing.isEmpty()) {
       boolean areKnown = s.settings.wantedPrimaries().containsAll(missing);
@@ -216,17 +223,20 @@ sealed interface Recovery {
   }
 
   /**
-   * Whether it is in sync by a lease that has no disk in common with that one, and other disks for
-   * the same member. A cluster that is begun anew counts its epochs from 1, so a volume that is
-   * left from the one before would pass for the newest.
+   * A cluster that is begun anew counts its epochs from 1, so a volume that is left from the one
+   * before would pass for the newest.
    */
   private static boolean isOfAnotherCluster(Claim claim, Lease newest) {
     return claim
         .lastLease()
-        .filter(own -> own.isInSync(claim.id()))
-        .filter(own -> Collections.disjoint(own.inSync(), newest.inSync()))
-        .filter(own -> !Collections.disjoint(own.inSyncNames(), newest.inSyncNames()))
+        .filter(own -> own.isInSync(claim.id()) && knowsNoDiskOf(newest, own))
         .isPresent();
+  }
+
+  /** A lease knows the disks of its primary set, also of members that have left the in-sync set. */
+  private static boolean knowsNoDiskOf(Lease newest, Lease other) {
+    return other.inSync().stream()
+        .noneMatch(disk -> newest.isInSync(disk) || newest.inventories().containsKey(disk));
   }
 
   private static Lease lease(

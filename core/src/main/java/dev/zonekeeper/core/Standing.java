@@ -71,7 +71,7 @@ public final class Standing {
   /**
    * What the store showed last, if that was older than the newest lease known. It may be replaced.
    */
-  Optional<String> outdated = Optional.empty();
+  Optional<Event.SeenLease> outdated = Optional.empty();
 
   /** The newest lease seen or heard of, in a former life or in this one. */
   Optional<Lease> remembered;

@@ -56,7 +56,8 @@ final class Turn {
       return;
     }
     Lease next = Inventories.into(wanted, s);
-    Optional<String> expected = s.lease.map(View::version).or(() -> s.outdated);
+    Optional<String> expected =
+        s.lease.map(View::version).or(() -> s.outdated.map(Event.SeenLease::version));
     s.pending = Optional.of(new Pending(purpose, expected, next, false));
     s.awaitsAnswer = true;
     act(new Action.WriteLease(expected, next));
@@ -74,7 +75,7 @@ final class Turn {
     }
     if (s.isOutdated(seen.get().lease())) {
       // Read late, or put back: whoever writes the lease next finds out which.
-      s.outdated = Optional.of(seen.get().version());
+      s.outdated = seen;
       if (s.pending.filter(Pending::unknown).isPresent()) {
         retryUnknown();
       }
@@ -182,7 +183,7 @@ final class Turn {
     s.doubtful = Set.of();
     stopContending("somebody else was faster to write the lease");
     if (stillPending && current.filter(seen -> s.isOutdated(seen.lease())).isPresent()) {
-      isOfThePast(current.get().version());
+      isOfThePast(current.get());
     } else {
       leaseSeen(current);
     }
@@ -193,10 +194,10 @@ final class Turn {
    * that names in sync may not be any more, so it is as good as none, but that it has a version:
    * whoever writes over exactly that one knows that it was there, and not just read late.
    */
-  void isOfThePast(String version) {
+  void isOfThePast(Event.SeenLease old) {
     say("the lease in the store is older than one that there was, which is as good as none");
     s.lease = Optional.empty();
-    s.outdated = Optional.of(version);
+    s.outdated = Optional.of(old);
   }
 
   void writeUnknown(String reason) {

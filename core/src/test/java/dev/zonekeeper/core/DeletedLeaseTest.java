@@ -14,6 +14,7 @@ import static dev.zonekeeper.core.Play.resyncing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,12 @@ class DeletedLeaseTest {
     assertThat(b.role()).isEqualTo(new Role.Following());
     assertThat(b.standing().why()).contains("an answer of d, which is in the primary set");
 
-    Lease since = lease(12).inSync(new MemberId("d", "1")).primaries("a", "b", "d").build();
+    Lease since =
+        lease(12)
+            .inSync(new MemberId("d", "1"))
+            .primaries("a", "b", "d")
+            .build()
+            .withInventories(Map.of(B, 1L));
     says(b, claim(new MemberId("d", "1"), since, 1));
     assertThat(b.standing().why()).contains("d holds the highest serials and makes it anew");
   }
@@ -368,6 +374,19 @@ class DeletedLeaseTest {
     Lease running = lease(2).inSync(A, B, C).build();
     Play a = withoutLease(OLD_A, earlier, 10);
     says(says(a, leading(claim(B, running, 5))), claim(C, running, 5));
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.standing().why()).contains("two clusters of one name");
+  }
+
+  @Test
+  void norIfItWasTheOnlyMemberOfThat() {
+    Lease earlier = lease(12).inSync(OLD_A).primaries("a").build();
+    Lease running = lease(2).heldBy("b").inSync(B, C).build();
+    Play a = Play.started(OLD_A, Play.SETTINGS, Memory.of(earlier)).on(healthy(10)).sees(running);
+    assertThat(a.standing().why()).contains("waits for an answer of b, c");
+
+    says(says(a, leading(claim(B, running, 5))), claim(C, running, 5));
+
     assertThat(a.role()).isEqualTo(new Role.Following());
     assertThat(a.standing().why()).contains("two clusters of one name");
   }

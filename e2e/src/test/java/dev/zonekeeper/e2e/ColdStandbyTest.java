@@ -107,13 +107,14 @@ final class ColdStandbyTest {
   }
 
   @Test
-  void nor_is_half_a_zone_file_carried_along() throws IOException {
+  void nor_are_files_carried_along_that_named_had_half_written() throws IOException {
     new Leader(1).serving().close();
     Files.createFile(volume.resolve("term-1/tmp-EIqjlGxb7b"));
+    Files.createFile(volume.resolve("term-1/example.com.jnw"));
 
     new Leader(2).serving().close();
 
-    assertThat(volume.resolve("term-2")).isDirectoryNotContaining("glob:**/tmp-*");
+    assertThat(volume.resolve("term-2")).isDirectoryNotContaining("glob:**/{tmp-*,*.jnw}");
   }
 
   @Test
