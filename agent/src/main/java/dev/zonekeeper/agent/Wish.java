@@ -38,8 +38,9 @@ record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneS
     return rights.values().stream()
         .flatMapToInt(zone ->
             IntStream.concat(
-                zone.grants().stream().mapToInt(one -> one.key().length() + one.rule().length()),
-                zone.transferKeys().stream().mapToInt(Name::length)))
+                zone.grants().stream()
+                    .mapToInt(one -> one.key().toString().length() + one.rule().length()),
+                zone.transferKeys().stream().mapToInt(key -> key.toString().length())))
         .mapToLong(octets -> Math.ceilDiv(octets, OCTETS_OF_A_RIGHT))
         .sum();
   }

@@ -11,8 +11,10 @@ public final class ZoneMemory {
   /** What an agent needs for all else. */
   private static final int WITHOUT_ZONES_MIB = 64;
 
-  /** Each is a record of the catalog. Five times as many were too many. */
-  private static final int RIGHTS_PER_MIB = 500;
+  /**
+   * Each is a record of the catalog. Twice as many were too many when all were replaced at once.
+   */
+  private static final int RIGHTS_PER_MIB = 250;
 
   private ZoneMemory() {}
 
