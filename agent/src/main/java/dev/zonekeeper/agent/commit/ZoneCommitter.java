@@ -68,9 +68,9 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return id.equals(spec.id()) && serials.equals(spec.serials());
   }
 
-  /** Whether nobody may change the zone. */
+  /** Whether nobody may ever change the zone. One that is being made may be static only for now. */
   boolean isStatic() {
-    return serials instanceof ZoneSerials.Fixed;
+    return serials instanceof ZoneSerials.Fixed && !isBeingMade;
   }
 
   /** Whether the zone is still being made. */

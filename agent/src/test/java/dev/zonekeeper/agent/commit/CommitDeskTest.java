@@ -620,6 +620,18 @@ final class CommitDeskTest {
     assertThat(desk.isStatic(ZONE)).isTrue();
   }
 
+  /** Each is static until it is judged, and a client that is REFUSED does not try again. */
+  @Test
+  void a_zone_that_is_being_made_does_not_pass_for_one_that_is_signed_elsewhere() {
+    ZoneSpec spec = spec(ZONE, 0).withSerials(new ZoneSerials.Fixed(new ZoneSerial(0)));
+
+    desk.zones(List.of(spec), Set.of(ZONE), Set.of());
+    assertThat(desk.isStatic(ZONE)).isFalse();
+
+    desk.zones(List.of(spec), Set.of(), Set.of());
+    assertThat(desk.isStatic(ZONE)).isTrue();
+  }
+
   /** By then it is not known how far ahead it has to be. */
   @Test
   void a_zone_that_is_being_made_is_not_raised_when_an_epoch_begins() {
