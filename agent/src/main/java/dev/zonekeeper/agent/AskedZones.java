@@ -22,6 +22,7 @@ final class AskedZones {
   private final Set<Asked> asked = new HashSet<>();
   private final KeptZones kept = new KeptZones();
   private final Supplier<Wish> current;
+  private final Supplier<Set<Name>> lackedByMistake;
 
   /** Zones that this member has seen a file lack, for as long as they may be marked as kept. */
   private final Set<Name> lacked = new HashSet<>();
@@ -40,9 +41,11 @@ final class AskedZones {
 
   /**
    * @param current asked in each step: a file that was read before a wait may be an old one
+   * @param lackedByMistake zones of which it is known that nobody has taken them out of the file
    */
-  AskedZones(Supplier<Wish> current) {
+  AskedZones(Supplier<Wish> current, Supplier<Set<Name>> lackedByMistake) {
     this.current = current;
+    this.lackedByMistake = lackedByMistake;
   }
 
   /** Takes note of those among the zones that are asked for. */
@@ -68,6 +71,7 @@ final class AskedZones {
       kept.addAll(
           names(now, zone -> mine.contains(zone.zone()) && !wish.zones().containsKey(zone.zone())));
     }
+    kept.addAll(lackedByMistake.get());
     revision = wish.file().revision();
     highestRevision = Math.max(highestRevision, revision);
     // Another zone of its name is not one that was kept, named again.

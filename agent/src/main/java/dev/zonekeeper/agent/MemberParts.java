@@ -111,6 +111,7 @@ final class MemberParts implements AutoCloseable {
         new Peers(
             codec,
             this::sender,
+            () -> home.memory().founders(),
             new Whereabouts(
                     surroundings.cluster()::current,
                     settings.everywhere(MemberSettings::peer),

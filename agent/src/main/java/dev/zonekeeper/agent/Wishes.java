@@ -74,7 +74,7 @@ final class Wishes {
   private final CommitDesk desk;
   private final Leader leader;
   private final Semaphore news = new Semaphore(0);
-  private final AskedZones asked = new AskedZones(this::wish);
+  private final AskedZones asked;
   private final RefusedZones refused;
 
   private boolean areAllBack = true;
@@ -94,6 +94,7 @@ final class Wishes {
     this.zones = zones;
     this.desk = desk;
     this.leader = leader;
+    this.asked = new AskedZones(this::wish, parts.cluster()::lackedByMistake);
     this.refused = new RefusedZones(parts, named);
   }
 

@@ -26,7 +26,7 @@ final class AskedZonesTest {
   private static final Catalog FIVE = served("abcde");
 
   private Wish wish;
-  private final AskedZones asked = new AskedZones(() -> wish);
+  private final AskedZones asked = new AskedZones(() -> wish, Set::of);
 
   @TempDir private Path folder;
   private Path seed;

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  *     Released: the member that the last leader chose
  * @param inventories the number of the last inventory that each member is known to have had on its
  *     disk. Who finds a lower one there runs on an old copy
+ * @param founders which cluster it is of
  */
 public record Lease(
     Optional<String> holder,
@@ -36,7 +37,8 @@ public record Lease(
     Set<MemberId> inSync,
     Set<String> primaries,
     Optional<String> handoverTo,
-    Map<MemberId, Long> inventories) {
+    Map<MemberId, Long> inventories,
+    Founders founders) {
 
   public Lease {
     inventories = Map.copyOf(inventories);
@@ -47,7 +49,7 @@ public record Lease(
     }
   }
 
-  /** Without a word of inventories. */
+  /** Without a word of inventories and founders. */
   public Lease(
       Optional<String> holder,
       long epoch,
@@ -57,7 +59,17 @@ public record Lease(
       Set<MemberId> inSync,
       Set<String> primaries,
       Optional<String> handoverTo) {
-    this(holder, epoch, revision, renewedAt, duration, inSync, primaries, handoverTo, Map.of());
+    this(
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        Map.of(),
+        Founders.UNKNOWN);
   }
 
   /** Nor of the primary set. */
@@ -96,10 +108,14 @@ public record Lease(
 
   /** All of a state but the time and what is asked of the holder. */
   record Essence(
-      Edition edition, Optional<String> holder, Set<MemberId> inSync, Set<String> primaries) {}
+      Edition edition,
+      Optional<String> holder,
+      Set<MemberId> inSync,
+      Set<String> primaries,
+      Founders founders) {}
 
   Essence essence() {
-    return new Essence(edition(), holder, inSync, primaries);
+    return new Essence(edition(), holder, inSync, primaries, founders);
   }
 
   /** Whether this is the very next state after the other, and a mere renewal. */
@@ -123,7 +139,16 @@ public record Lease(
   /** The same lease one revision on, written at that time. */
   public Lease next(Instant at) {
     return new Lease(
-        holder, epoch, revision + 1, at, duration, inSync, primaries, handoverTo, inventories);
+        holder,
+        epoch,
+        revision + 1,
+        at,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories,
+        founders);
   }
 
   public Lease withHolder(Optional<String> newHolder) {
@@ -136,7 +161,8 @@ public record Lease(
         inSync,
         primaries,
         handoverTo,
-        inventories);
+        inventories,
+        founders);
   }
 
   public Lease withEpoch(long newEpoch) {
@@ -149,23 +175,51 @@ public record Lease(
         inSync,
         primaries,
         handoverTo,
-        inventories);
+        inventories,
+        founders);
   }
 
   public Lease withInSync(Set<MemberId> members) {
     return new Lease(
-        holder, epoch, revision, renewedAt, duration, members, primaries, handoverTo, inventories);
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        members,
+        primaries,
+        handoverTo,
+        inventories,
+        founders);
   }
 
   /** The same lease with that primary set. */
   public Lease withPrimaries(Set<String> names) {
     return new Lease(
-        holder, epoch, revision, renewedAt, duration, inSync, names, handoverTo, inventories);
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        names,
+        handoverTo,
+        inventories,
+        founders);
   }
 
   public Lease withHandoverTo(Optional<String> target) {
     return new Lease(
-        holder, epoch, revision, renewedAt, duration, inSync, primaries, target, inventories);
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        target,
+        inventories,
+        founders);
   }
 
   public Lease withDuration(Duration newDuration) {
@@ -178,11 +232,35 @@ public record Lease(
         inSync,
         primaries,
         handoverTo,
-        inventories);
+        inventories,
+        founders);
   }
 
   public Lease withInventories(Map<MemberId, Long> numbers) {
     return new Lease(
-        holder, epoch, revision, renewedAt, duration, inSync, primaries, handoverTo, numbers);
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        numbers,
+        founders);
+  }
+
+  public Lease withFounders(Founders those) {
+    return new Lease(
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories,
+        those);
   }
 }

@@ -29,6 +29,11 @@ public record Memory(Optional<Lease> lease, long epoch) {
     return new Memory(Optional.of(lease), lease.epoch());
   }
 
+  /** Which cluster the disk is of. */
+  public Founders founders() {
+    return lease.map(Lease::founders).orElse(Founders.UNKNOWN);
+  }
+
   /** Whether the other is of the same epoch and the same state of the lease. */
   boolean saysTheSameAs(Memory other) {
     return epoch == other.epoch

@@ -43,6 +43,11 @@ sealed interface Recovery {
   record Wait(String why) implements Recovery {}
 
   static Recovery judge(Standing s, Moment now) {
+    if (s.outdated.filter(there -> s.isForeign(there.lease())).isPresent()) {
+      return new Wait(
+          "its disk is of another cluster than the lease, so it takes no part; give it an empty"
+              + " one, or see docs/operations/disk-of-another-cluster.md");
+    }
     Map<String, Claim> claims = claims(s, now);
     claims.put(s.self.name(), s.claim());
     Optional<Lease> newest = newest(claims.values());
@@ -224,7 +229,7 @@ sealed interface Recovery {
 
   /**
    * A cluster that is begun anew counts its epochs from 1, so a volume that is left from the one
-   * before would pass for the newest.
+   * before would pass for the newest. This is for one that has kept no {@link Founders}.
    */
   private static boolean isOfAnotherCluster(Claim claim, Lease newest) {
     return claim

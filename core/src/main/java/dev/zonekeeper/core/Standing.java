@@ -69,7 +69,8 @@ public final class Standing {
   Optional<View> lease = Optional.empty();
 
   /**
-   * What the store showed last, if that was older than the newest lease known. It may be replaced.
+   * What the store showed last, if that was older than the newest lease known, and may be replaced;
+   * or of another cluster.
    */
   Optional<Event.SeenLease> outdated = Optional.empty();
 
@@ -326,6 +327,16 @@ public final class Standing {
     return state.epoch() < knownEpoch
         || state.edition().isOlderThan(heardOf)
         || remembered.filter(state::isOlderThan).isPresent();
+  }
+
+  /** Which cluster this member is of. */
+  Founders founders() {
+    return remembered.map(Lease::founders).orElse(Founders.UNKNOWN);
+  }
+
+  /** Whether that lease is of another cluster than this member's disk. */
+  boolean isForeign(Lease state) {
+    return state.founders().areForeignTo(self.incarnation(), founders());
   }
 
   /** The primary set: that of the newest lease, or while there was none that of the file. */

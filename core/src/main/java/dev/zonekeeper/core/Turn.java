@@ -55,7 +55,8 @@ final class Turn {
     if (!canWrite()) {
       return;
     }
-    Lease next = Inventories.into(wanted, s);
+    Lease next =
+        Inventories.into(wanted, s).withFounders(s.founders().orElse(Founders.foundedBy(wanted)));
     Optional<String> expected =
         s.lease.map(View::version).or(() -> s.outdated.map(Event.SeenLease::version));
     s.pending = Optional.of(new Pending(purpose, expected, next, false));
@@ -73,6 +74,10 @@ final class Turn {
       settlePending(Optional.empty());
       return;
     }
+    if (s.isForeign(seen.get().lease())) {
+      isOfAnotherCluster(seen.get());
+      return;
+    }
     if (s.isOutdated(seen.get().lease())) {
       // Read late, or put back: whoever writes the lease next finds out which.
       s.outdated = seen;
@@ -87,6 +92,16 @@ final class Turn {
     }
     adopt(seen.get());
     settlePending(Optional.of(seen.get().version()));
+  }
+
+  /** Its epoch says nothing here, and only a person can tell which cluster is meant. */
+  private void isOfAnotherCluster(Event.SeenLease foreign) {
+    s.lease = Optional.empty();
+    s.outdated = Optional.of(foreign);
+    settlePending(Optional.of(foreign.version()));
+    if (s.ownEpoch().isPresent()) {
+      stepDown("the lease is of another cluster");
+    }
   }
 
   /** The store does not answer. Until it does, only the leader that there is can go on. */
@@ -182,7 +197,10 @@ final class Turn {
     s.pending = Optional.empty();
     s.doubtful = Set.of();
     stopContending("somebody else was faster to write the lease");
-    if (stillPending && current.filter(seen -> s.isOutdated(seen.lease())).isPresent()) {
+    if (stillPending
+        && current
+            .filter(seen -> s.isOutdated(seen.lease()) && !s.isForeign(seen.lease()))
+            .isPresent()) {
       isOfThePast(current.get());
     } else {
       leaseSeen(current);
@@ -248,7 +266,8 @@ final class Turn {
     }
   }
 
-  private void remember(Lease lease) {
+  private void remember(Lease seen) {
+    Lease lease = seen.withFounders(seen.founders().orElse(s.founders()));
     if (s.remembered.filter(lease::renews).isEmpty()) {
       s.unchanged = Optional.of(lease);
     }

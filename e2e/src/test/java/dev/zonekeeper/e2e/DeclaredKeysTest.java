@@ -239,6 +239,31 @@ class DeclaredKeysTest {
     }
   }
 
+  /** As with a snapshot of etcd. */
+  @Test
+  void an_older_list_of_what_was_added_empties_no_zone() {
+    var list = operator.client().configMaps().inNamespace("keys").withName("demo-added");
+    Map<String, String> older = list.get().getData();
+    operator.apply(manifest("DNSZone", "later", "zoneName: later.example, clusterRef: demo"));
+    UpdateKey key = key("later", "grants: [{zoneRef: later}]");
+    await().atMost(SOON).until(() -> add(key, "later.example", "kept", "TXT").contains(DONE));
+    operator.stop();
+
+    try {
+      var _ = list.edit(now -> now.edit().withData(older).build());
+      await()
+          .atMost(SOON)
+          .until(() -> member.toString().matches("(?s).*(one by one:|removing) .later.example.*"));
+    } finally {
+      operator.start();
+    }
+
+    await()
+        .atMost(SOON)
+        .until(() -> add(inSecret("later"), "later.example", "next", "TXT").contains(DONE));
+    assertThat(Answers.at(member.address(), "kept.later.example", "TXT")).isNotEmpty();
+  }
+
   @Test
   void a_secret_of_somebody_else_stays_as_it_is() {
     operator.apply(

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that are thrown away, and disks that are full. */
 final class DisksTest {
@@ -127,6 +128,44 @@ final class DisksTest {
       }
       Folders.delete(copy);
     });
+  }
+
+  /** Its epoch is the higher one, and its zone has the same name. */
+  @Test
+  void a_disk_of_an_earlier_cluster_of_the_same_name_stays_out(@TempDir Path folder)
+      throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String member = cluster.status().standbys().getFirst();
+    Path left = folder.resolve("left");
+    try (LocalCluster earlier = LocalCluster.up("--secondaries", "0")) {
+      while (earlier.awaitWhole().epoch() <= cluster.status().epoch()) {
+        String to = earlier.status().standbys().getFirst();
+        earlier.zonekeeper("failover", "--force", "--accept-data-loss", "--to", to).expect(0);
+      }
+      earlier.down();
+      Files.move(earlier.folder(member).resolve("data"), left);
+    }
+    try (Writers writers = Writers.at(cluster)) {
+      writers.awaitMore(SOME);
+      cluster.kill(member, What.BOTH, Signal.KILL);
+      Path data = cluster.folder(member).resolve("data");
+      Folders.delete(data);
+      Files.move(left, data);
+
+      cluster.start(member);
+
+      cluster.awaitStatus(
+          "it says why it stays out", s -> s.member(member).why().contains("of another cluster"));
+      await().until(() -> !cluster.logs().mentions(member, "is not listened to").isEmpty());
+      writers.awaitMore(SOME);
+      cluster.zonekeeper("switchover").expect(0);
+      writers.awaitMore(SOME);
+      cluster.kill(member, What.BOTH, Signal.KILL);
+      cluster.wipe(member);
+      cluster.start(member);
+      cluster.awaitWhole();
+      writers.stopAndCheck(cluster);
+    }
   }
 
   private interface Restore {

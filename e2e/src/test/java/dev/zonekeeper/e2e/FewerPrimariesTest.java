@@ -108,6 +108,23 @@ class FewerPrimariesTest {
     await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 5);
   }
 
+  @Test
+  void a_lease_that_nobody_renews_promises_no_writes() {
+    threePrimaries("forsaken", "");
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> {
+          JsonNode status =
+              operator
+                  .getIn(NAMESPACE, "zonekeeper.dev/v1alpha1", "Bind9Cluster", cluster)
+                  .path("status");
+          assertThat(status.path("inSync")).hasSize(3);
+          assertThat(status.path("primaries").asText()).isEqualTo("3/3");
+          assertThat(status.findValuesAsText("reason")).contains("NoLeader");
+        });
+  }
+
   private void threePrimaries(String name, String more) {
     cluster = name;
     declare(more);

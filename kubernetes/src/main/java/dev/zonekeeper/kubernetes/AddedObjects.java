@@ -125,7 +125,11 @@ public final class AddedObjects {
     if (remembered.isEmpty()) {
       giveKeysBack();
     }
-    return parsed(zones.change(now -> data(edit.apply(additions(now)), now)));
+    return parsed(
+        zones.change(now -> {
+          Additions before = additions(now);
+          return data(before, edit.apply(before), now);
+        }));
   }
 
   /**
@@ -201,12 +205,16 @@ public final class AddedObjects {
     return guess;
   }
 
-  private Map<String, String> data(Additions next, Map<String, String> now)
+  private Map<String, String> data(Additions before, Additions next, Map<String, String> now)
       throws IOException, ConfigException {
     Map<String, String> data = new TreeMap<>();
     data.put(
         ClusterVolumes.ADDITIONS,
         new String(next.toBytes(ClusterVolumes.additions(folder)), UTF_8));
+    String notes = Removals.after(now.getOrDefault(Removals.FILE, ""), before, next);
+    if (!notes.isEmpty()) {
+      data.put(Removals.FILE, notes);
+    }
     for (ClusterFile.Zone zone : next.zones()) {
       String seed = zone.seed().map(file -> file.getFileName().toString()).orElse("");
       Path kept = ClusterVolumes.additions(folder).resolveSibling(seed);

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 
 /**
  * The folder from which a member reads the cluster file, the seeds and the clients' keys, those of
@@ -90,6 +91,7 @@ final class ClusterVolumes {
   private final Path copiesFolder;
   private final LongSupplier nanoTime;
   private final ConfigWatch<ClusterOutline> file;
+  private final Removals removals = new Removals();
   private int copies;
   private Optional<Contents> told = Optional.empty();
   private long toldAt;
@@ -118,7 +120,7 @@ final class ClusterVolumes {
       leadTo(layout.volumes());
     }
     deleteUnused();
-    this.file = watch(followed(layout));
+    this.file = watch(followed(layout), removals);
   }
 
   /**
@@ -168,19 +170,33 @@ final class ClusterVolumes {
   }
 
   private static ConfigWatch<ClusterOutline> watch(Path folder) throws ConfigException {
+    return watch(folder, new Removals());
+  }
+
+  private static ConfigWatch<ClusterOutline> watch(Path folder, Removals removals)
+      throws ConfigException {
+    Path notes = additions(folder).resolveSibling(Removals.FILE);
     return new ConfigWatch<>(
         clusterFile(folder),
         List.of(additions(folder), addedKeys(folder)),
-        file ->
-            Additions.load(additions(folder))
-                .withoutMissingKeys(Files::exists)
-                .to(ClusterOutline.load(file)),
+        file -> {
+          Additions added = Additions.load(additions(folder));
+          ClusterOutline outline =
+              added.withoutMissingKeys(Files::exists).to(ClusterOutline.load(file));
+          removals.see(added, Files.exists(notes) ? Files.readAllLines(notes) : List.of());
+          return outline;
+        },
         outline -> outline.keys().stream().map(ClusterFile.Key::file).toList());
   }
 
   /** The last good content; the same object until there is another, or a key has changed. */
   ClusterOutline current() {
     return file.current();
+  }
+
+  /** See {@link Removals#unmeant}. */
+  Set<Name> lackedByMistake() {
+    return removals.unmeant();
   }
 
   /**

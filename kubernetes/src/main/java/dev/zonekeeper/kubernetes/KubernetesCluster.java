@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 
 /**
  * The cluster file, with its members where their pods are. A content that cannot be used is
@@ -66,6 +68,11 @@ final class KubernetesCluster implements ClusterSource {
   @Override
   public ClusterFile current() {
     return current;
+  }
+
+  @Override
+  public Set<Name> lackedByMistake() {
+    return volumes.lackedByMistake();
   }
 
   @Override

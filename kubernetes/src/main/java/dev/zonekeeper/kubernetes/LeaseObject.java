@@ -1,5 +1,6 @@
 package dev.zonekeeper.kubernetes;
 
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -50,6 +51,7 @@ final class LeaseObject {
         Names.PRIMARIES,
         Optional.of(String.join(",", new TreeSet<>(lease.primaries()))).filter(n -> !n.isEmpty()));
     put(annotations, Names.INVENTORIES, text(inventories(lease.inventories())));
+    put(annotations, Names.FOUNDERS, text(lease.founders().toString()));
     put(annotations, Names.HANDOVER_TO, lease.handoverTo());
     put(annotations, Names.REVISION, Optional.of(Long.toString(lease.revision())));
     int transitions = transitions(lease.epoch());
@@ -101,7 +103,8 @@ final class LeaseObject {
           inSync(name, annotations.get(Names.IN_SYNC)),
           names(annotations.getOrDefault(Names.PRIMARIES, "")),
           text(annotations.get(Names.HANDOVER_TO)),
-          inventories(annotations.getOrDefault(Names.INVENTORIES, "")));
+          inventories(annotations.getOrDefault(Names.INVENTORIES, "")),
+          Founders.parse(annotations.getOrDefault(Names.FOUNDERS, "")));
     } catch (IllegalArgumentException | DateTimeException wrong) {
       throw unreadable(name, "spec", wrong.getMessage(), wrong);
     }
@@ -140,7 +143,8 @@ final class LeaseObject {
         lease.inSync(),
         lease.primaries(),
         lease.handoverTo(),
-        lease.inventories());
+        lease.inventories(),
+        lease.founders());
   }
 
   /** A lease that was deleted and made anew is another object, so it has another version. */

@@ -34,6 +34,9 @@ final class Names {
   /** Annotation of the lease: {@code name=incarnation:number} of each member's last inventory. */
   static final String INVENTORIES = PREFIX + "inventories";
 
+  /** Annotation of the lease: which cluster it is of, as incarnations with commas. */
+  static final String FOUNDERS = PREFIX + "founders";
+
   /** Annotation of the lease: who shall lead. May be set by hand. */
   static final String HANDOVER_TO = PREFIX + "handover-to";
 

@@ -55,6 +55,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
   private final Statuses statuses;
   private final InstantSource clock;
   private final Map<Place, InetSocketAddress> addresses = new ConcurrentHashMap<>();
+  private final Map<Place, LeaseAge> leases = new ConcurrentHashMap<>();
 
   ClusterReconciler(
       Resources resources,
@@ -104,6 +105,8 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
     ClusterPlan plan =
         new ClusterPlan(namespace, name, spec, settings.image(), settings.namespace());
     Optional<Lease> lease = RemoteCluster.of(api, namespace, name).lease();
+    LeaseAge age = leases.computeIfAbsent(new Place(namespace, name), _ -> new LeaseAge());
+    Optional<Lease> inForce = lease.map(read -> age.inForce(read, System.nanoTime()));
     Optional<Obstacle> obstacle = upkeep.keep(cluster, plan, lease);
     tellOfAddress(new Place(namespace, name));
     Bind9ClusterStatus next =
@@ -111,7 +114,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
                 plan,
                 upkeep.members(plan, Kind.PRIMARY),
                 upkeep.members(plan, Kind.SECONDARY),
-                lease,
+                inForce,
                 zones(namespace, name))
             .status(cluster, obstacle, clock.instant());
     return statuses.next(cluster, next).rescheduleAfter(ClusterView.isReady(next) ? LOOK : SOON);

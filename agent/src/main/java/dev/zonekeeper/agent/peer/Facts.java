@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.peer;
 import static java.util.stream.Collectors.toSet;
 
 import dev.zonekeeper.core.Claim;
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.dns.Sender;
@@ -20,11 +21,11 @@ import java.util.stream.Stream;
  * {@code dig} shows: {@code epoch}, {@code role}, {@code leading}, {@code ready}, {@code hears} (it
  * hears the leader of that epoch), and for the case that the lease is gone {@code fresh}, {@code
  * contending}, {@code healthy}, {@code progress} (unless it is not known), {@code lease-epoch},
- * {@code lease-revision}, {@code lease-in-sync}, {@code lease-primaries}, and {@code
- * wanted-primaries}, the primary set that its cluster file asks for. {@code kept-epoch} and {@code
- * kept-revision} say which edition of the lease is on its disk. {@code damaged} says that its named
- * could not load all that it had, {@code leaving} that it ends. {@code inventory} is the number of
- * the last one on its disk.
+ * {@code lease-revision}, {@code lease-in-sync}, {@code lease-primaries}, {@code lease-founders},
+ * and {@code wanted-primaries}, the primary set that its cluster file asks for. {@code kept-epoch}
+ * and {@code kept-revision} say which edition of the lease is on its disk. {@code damaged} says
+ * that its named could not load all that it had, {@code leaving} that it ends. {@code inventory} is
+ * the number of the last one on its disk.
  */
 public record Facts(Map<String, String> values) {
   /** The role of a member that only answers queries. */
@@ -58,6 +59,7 @@ public record Facts(Map<String, String> values) {
         .ifPresent(lease -> {
           values.put("lease-epoch", Long.toString(lease.epoch()));
           values.put("lease-revision", Long.toString(lease.revision()));
+          values.put("lease-founders", lease.founders().toString());
           values.put("lease-primaries", text(lease.primaries()));
           values.put(
               "lease-in-sync",
@@ -136,6 +138,11 @@ public record Facts(Map<String, String> values) {
         : Optional.empty();
   }
 
+  /** Which cluster the disk of who says this is of. */
+  Founders founders() {
+    return Founders.parse(values.getOrDefault("lease-founders", ""));
+  }
+
   /** Who says this. */
   public Sender sender() {
     return new Sender(values.getOrDefault("member", ""), values.getOrDefault("incarnation", ""));
@@ -161,7 +168,9 @@ public record Facts(Map<String, String> values) {
             Duration.ofSeconds(1),
             inSync,
             names(values.getOrDefault("lease-primaries", "")),
-            Optional.empty()));
+            Optional.empty(),
+            Map.of(),
+            founders()));
   }
 
   private static String text(Set<String> names) {

@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.peer;
 
 import dev.zonekeeper.agent.commit.MemberLink;
 import dev.zonekeeper.agent.gateway.Forwarding;
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.dns.BadPeerMessage;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Confirmation;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connections to the other members' peer ports. Each begins with a signed heartbeat that says
- * who is calling and what for; the other side takes nothing before.
+ * who is calling and what for; the other side takes nothing before. There is none to a member whose
+ * disk is of another cluster.
  */
 public final class Peers implements MemberLink, Forwarding, AutoCloseable {
 
@@ -53,18 +55,27 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
 
   private final PeerCodec codec;
   private final Supplier<Sender> self;
+  private final Supplier<Founders> founders;
   private final Function<String, List<InetSocketAddress>> places;
   private final Map<Key, Line> lines = new ConcurrentHashMap<>();
+
+  /** Those of whom the log has told. */
+  private final Set<Sender> strangers = ConcurrentHashMap.newKeySet();
 
   /**
    * Makes it; connections are opened when they are needed.
    *
+   * @param founders which cluster this member's disk is of
    * @param places where a member's peer port may be now; empty for one that is not known
    */
   public Peers(
-      PeerCodec codec, Supplier<Sender> self, Function<String, List<InetSocketAddress>> places) {
+      PeerCodec codec,
+      Supplier<Sender> self,
+      Supplier<Founders> founders,
+      Function<String, List<InetSocketAddress>> places) {
     this.codec = codec;
     this.self = self;
+    this.founders = founders;
     this.places = places;
   }
 
@@ -175,12 +186,26 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
       @Override
       public boolean accepts(byte[] message, byte[] answer) {
         try {
-          return codec.decodeFacts(message, answer).get("member").equals(key.member);
+          Facts other = new Facts(codec.decodeFacts(message, answer));
+          return other.sender().member().equals(key.member) && isOfThisCluster(other);
         } catch (BadPeerMessage e) {
           return false;
         }
       }
     };
+  }
+
+  private boolean isOfThisCluster(Facts other) {
+    Founders own = founders.get();
+    boolean isStranger =
+        own.areForeignTo(other.sender().incarnation(), other.founders())
+            && other.founders().areForeignTo(self.get().incarnation(), own);
+    if (isStranger && strangers.add(other.sender())) {
+      LOG.warn(
+          "{} has a disk of another cluster than this member, and is not listened to; see docs/operations/disk-of-another-cluster.md",
+          other.sender().member());
+    }
+    return !isStranger;
   }
 
   @Override

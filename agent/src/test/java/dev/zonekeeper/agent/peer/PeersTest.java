@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.peer.Peers.Purpose;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Confirmation;
@@ -68,6 +69,7 @@ class PeersTest {
     return new Peers(
         codec,
         () -> new Sender("me", "1"),
+        () -> Founders.UNKNOWN,
         new Whereabouts(
                 () -> file,
                 List.of(old.address()),

@@ -2,7 +2,9 @@ package dev.zonekeeper.cluster.config;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.xbill.DNS.Name;
 
 /** Where a member learns what its cluster shall be, and where the others are. */
 public interface ClusterSource {
@@ -13,6 +15,11 @@ public interface ClusterSource {
   /** Whether {@link #current} stands in for something newer that cannot be used. */
   default boolean isStandIn() {
     return false;
+  }
+
+  /** Zones that {@link #current} has no more, though it is known that nobody has removed them. */
+  default Set<Name> lackedByMistake() {
+    return Set.of();
   }
 
   /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
@@ -41,6 +42,7 @@ public final class LeaseJson {
         .sorted(Comparator.comparing(MemberId::toString))
         .forEach(
             m -> add(node.withArray("inventories"), m).put("number", lease.inventories().get(m)));
+    node.put("founders", lease.founders().toString());
     return node;
   }
 
@@ -77,7 +79,8 @@ public final class LeaseJson {
           inSync,
           primaries,
           text(node, "handoverTo"),
-          inventories);
+          inventories,
+          Founders.parse(text(node, "founders").orElse("")));
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new IOException("not a lease: " + e.getMessage(), e);
     }

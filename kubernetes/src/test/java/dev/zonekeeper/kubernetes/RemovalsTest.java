@@ -1,0 +1,67 @@
+package dev.zonekeeper.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.zonekeeper.cluster.config.Additions;
+import dev.zonekeeper.cluster.config.ClusterFile;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+
+class RemovalsTest {
+  private static final Name ZONE = Name.fromConstantString("example.org.");
+  private static final Additions FIRST = withId(Optional.of("1"));
+  private static final Additions SECOND = withId(Optional.of("2"));
+
+  private final Removals removals = new Removals();
+
+  @Test
+  void a_zone_that_was_removed_or_replaced_is_meant_to_go() {
+    see(FIRST, "");
+    see(SECOND, Removals.after("", FIRST, SECOND));
+    assertThat(removals.unmeant()).isEmpty();
+
+    String notes = Removals.after("", SECOND, Additions.NONE);
+    see(Additions.NONE, Removals.after(notes, Additions.NONE, Additions.NONE));
+    assertThat(removals.unmeant()).isEmpty();
+  }
+
+  @Test
+  void an_older_list_takes_none_away_whatever_it_says_of_an_earlier_zone_of_that_name() {
+    see(SECOND, "");
+
+    see(FIRST, "");
+    assertThat(removals.unmeant()).containsExactly(ZONE);
+    see(Additions.NONE, Removals.after("", FIRST, Additions.NONE));
+    assertThat(removals.unmeant()).containsExactly(ZONE);
+  }
+
+  @Test
+  void one_that_was_kept_can_be_removed_as_zone_remove_does_it() {
+    see(FIRST, "");
+    see(Additions.NONE, "");
+
+    Additions any = withId(Optional.empty());
+    see(any, "");
+    see(Additions.NONE, Removals.after("", any, Additions.NONE));
+
+    assertThat(removals.unmeant()).isEmpty();
+  }
+
+  @Test
+  void the_note_goes_when_the_same_zone_is_asked_for_again() {
+    String notes = Removals.after("", FIRST, Additions.NONE);
+
+    assertThat(Removals.after(notes, Additions.NONE, FIRST)).isEmpty();
+  }
+
+  private void see(Additions list, String notes) {
+    removals.see(list, notes.lines().toList());
+  }
+
+  private static Additions withId(Optional<String> id) {
+    return new Additions(
+        List.of(new ClusterFile.Zone(id, ZONE, Optional.empty(), List.of())), List.of());
+  }
+}
