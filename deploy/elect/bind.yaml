@@ -110,7 +110,7 @@ spec:
       containers:
         - name: named
           image: registry.example/zonekeeper:0.1.0
-          args: [elect, --lease, cold, --, bash, /etc/cold/start]
+          args: [elect, --lease, cold, --only-with, app=cold, --, bash, /etc/cold/start]
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

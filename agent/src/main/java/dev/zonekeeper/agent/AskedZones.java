@@ -103,7 +103,7 @@ final class AskedZones {
                 !wish.isFor(zone)
                     && !zone.isStatic()
                     && wish.zones().containsKey(zone.zone())
-                    && !asked.contains(new Asked(zone.zone(), zone.id()))));
+                    && !gone.contains(zone.zone())));
     return new Verdict(wish, gone, stay, marks(now, wish, stay));
   }
 

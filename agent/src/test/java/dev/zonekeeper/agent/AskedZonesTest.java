@@ -152,6 +152,16 @@ final class AskedZonesTest {
   }
 
   @Test
+  void so_is_one_that_goes_on_because_the_seed_of_the_other_one_is_late() throws IOException {
+    Files.delete(seed);
+    Catalog now = FIVE.keeping(after("abcdE", 2, FIVE).marks());
+
+    Files.createFile(seed);
+
+    assertThat(after("abcdE", 2, now).gone()).isEmpty();
+  }
+
+  @Test
   void one_that_is_kept_is_not_replaced() {
     after("a", 2, FIVE);
 

@@ -160,29 +160,27 @@ public record Delta(
    * A record with its TTL. Owners compare without regard to case; data octet by octet, because a
    * primary removes a record in the very form in which it has it.
    */
-  private record Key(Name name, ByteBuffer rest) implements Comparable<Key> {
+  private record Key(ByteBuffer wire) implements Comparable<Key> {
     /** A map needs an order where hash codes are the same, and clients choose names. */
     @Override
     public int compareTo(Key other) {
-      int byName = name.compareTo(other.name);
-      return byName == 0 ? rest.compareTo(other.rest) : byName;
+      return wire.compareTo(other.wire);
     }
 
     static Key inLowerCase(Record record) {
-      Key exact = of(record);
-      byte[] rest = new byte[exact.rest.remaining()];
-      exact.rest.duplicate().get(rest);
-      for (int i = 0; i < rest.length; i++) {
-        rest[i] = rest[i] >= 'A' && rest[i] <= 'Z' ? (byte) (rest[i] + 'a' - 'A') : rest[i];
-      }
-      return new Key(exact.name, ByteBuffer.wrap(rest));
+      return lowered(record, Integer.MAX_VALUE);
     }
 
     static Key of(Record record) {
+      return lowered(record, record.getName().length());
+    }
+
+    private static Key lowered(Record record, int octets) {
       byte[] wire = record.toWire(Section.ANSWER);
-      int nameLength = record.getName().length();
-      return new Key(
-          record.getName(), ByteBuffer.wrap(wire, nameLength, wire.length - nameLength).slice());
+      for (int i = 0; i < Math.min(octets, wire.length); i++) {
+        wire[i] = wire[i] >= 'A' && wire[i] <= 'Z' ? (byte) (wire[i] + 'a' - 'A') : wire[i];
+      }
+      return new Key(ByteBuffer.wrap(wire));
     }
   }
 }

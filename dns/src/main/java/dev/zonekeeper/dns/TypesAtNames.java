@@ -1,7 +1,6 @@
 package dev.zonekeeper.dns;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +20,7 @@ public final class TypesAtNames {
   /** The same without those that are in use, of which there are not so many. */
   public static final int MOST = 75;
 
-  private final Map<Name, Set<Integer>> types = new HashMap<>();
+  private final Map<Name, Set<Integer>> types = new NameMap<>();
 
   private TypesAtNames(byte[] update) {
     RecordCursor change = new RecordCursor(update);

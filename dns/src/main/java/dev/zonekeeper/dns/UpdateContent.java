@@ -2,7 +2,6 @@ package dev.zonekeeper.dns;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.DClass;
@@ -67,7 +66,7 @@ record UpdateContent(
     private final Name zone;
     private final byte[] zoneEntry;
     private final byte[] zoneName;
-    private final Set<Name> names = new LinkedHashSet<>();
+    private final Set<Name> names = NameMap.newSet();
     private final ByteSink prerequisites = new ByteSink(0);
     private final ByteSink changes = new ByteSink(64);
     private boolean portable;

@@ -24,7 +24,7 @@ public final class UpdateExtent {
   public static final int MOST_OF_A_NAME = TypesAtNames.OF_ALL * MOST_OF_A_TYPE;
 
   private final byte[] update;
-  private final Map<Name, Node> nodes = new HashMap<>();
+  private final Map<Name, Node> nodes = new NameMap<>();
 
   /**
    * @param ofType how many records each RRset has that the update names
@@ -54,7 +54,7 @@ public final class UpdateExtent {
 
   /** The same of each name that it changes. */
   public static Map<Name, Integer> mostOfEach(byte[] update) {
-    Map<Name, Integer> each = new HashMap<>();
+    Map<Name, Integer> each = new NameMap<>();
     new UpdateExtent(update, MOST_OF_A_TYPE, MOST_OF_A_NAME)
         .count((name, records) -> each.merge(name, records, Integer::sum));
     return each;

@@ -2,7 +2,6 @@ package dev.zonekeeper.dns;
 
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Set;
 import org.xbill.DNS.Name;
 
@@ -27,7 +26,7 @@ public final class UpdatedNames {
 
   /** Reads them from a message that {@link Peek} found readable. */
   public static Set<Name> in(byte[] update) {
-    Set<Name> names = new HashSet<>();
+    Set<Name> names = NameMap.newSet();
     RecordCursor cursor = new RecordCursor(update);
     while (cursor.next() && cursor.section() != RecordCursor.ADDITIONAL) {
       Name owner = cursor.owner();
@@ -71,7 +70,7 @@ public final class UpdatedNames {
     return Arrays.copyOf(all, distinct);
   }
 
-  private static long digest(byte[] name) {
+  static long digest(byte[] name) {
     long digest = SEED;
     for (byte octet : name) {
       digest = (digest ^ (octet >= 'A' && octet <= 'Z' ? octet + 'a' - 'A' : octet)) * SCATTER;

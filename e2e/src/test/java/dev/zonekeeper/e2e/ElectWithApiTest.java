@@ -102,6 +102,21 @@ class ElectWithApiTest {
   }
 
   @Test
+  void a_pod_that_is_taken_out_of_its_service_leaves_the_lead_to_another() throws IOException {
+    pods.createLease();
+    List.of("web-0", "web-1").forEach(pod -> pods.label(pod, "app", "web"));
+    Replica first = start("web-0", "--only-with", "app=web");
+    awaitRoles("leader", "");
+    start("web-1", "--only-with", "app=web");
+    awaitRoles("leader", "standby");
+
+    pods.label("web-0", "app", "debug");
+
+    awaitRoles("standby", "leader");
+    assertThat(first.output()).contains("its pod lacks the label app=web");
+  }
+
+  @Test
   void a_lease_that_is_deleted_is_put_right_and_the_leader_stays() throws IOException {
     pods.createLease();
     Replica first = start("web-0");

@@ -166,7 +166,10 @@ final class ElectCommand {
         checkName(Option.LABEL, label, LABEL);
         String pod = given.environment().getOrDefault("POD_NAME", self);
         checkName(Option.NAME, pod, OBJECT);
-        PodRoles roles = keep(new PodRoles(api, namespace, pod, lease, label, timing, log()));
+        PodRoles roles =
+            keep(
+                new PodRoles(
+                    api, namespace, pod, lease, label, given.get(Option.ONLY_WITH), timing, log()));
         Optional<String> foreign = roles.foreignLabel();
         if (foreign.isPresent()) {
           throw new Wrong(
@@ -308,6 +311,22 @@ final class ElectCommand {
     if (given.has(Option.LEASE_FILE) && given.has(Option.BY_HAND)) {
       throw new Wrong("--by-hand needs a ConfigMap, and --lease-file is for where there is none");
     }
+    given.get(Option.ONLY_WITH).ifPresent(this::checkOnlyWith);
+  }
+
+  private void checkOnlyWith(String label) {
+    String own = given.get(Option.LABEL).orElseThrow();
+    if (given.has(Option.LEASE_FILE) || own.equals("none")) {
+      throw new Wrong("--only-with needs a pod that is labelled: no --lease-file, no --label none");
+    }
+    String[] parts = label.split("=", -1);
+    if (parts.length != 2 || parts[0].equals(own)) {
+      throw new Wrong(
+          "--only-with: expected KEY=VALUE of another label than %s, found \"%s\""
+              .formatted(own, label));
+    }
+    checkName(Option.ONLY_WITH, parts[0], LABEL);
+    checkName(Option.ONLY_WITH, parts[1], LABEL);
   }
 
   private static void checkName(Option option, String value, Pattern form) {

@@ -22,6 +22,10 @@ enum Option {
       "The label of the pods that says leader or standby; none: no label",
       "",
       "role"),
+  ONLY_WITH(
+      "--only-with",
+      "KEY=VALUE",
+      "Lead only while the pod has this label: the other one that the Service selects by"),
   HTTP("--http", "[ADDRESS:]PORT", "Answer GET /readyz/leader: 200 where the leader is"),
   DIR(
       "--dir",

@@ -147,7 +147,7 @@ class KubernetesViewTest {
     assertThat(zones(view().cluster())).containsExactly("example.com", "0/25.example.org");
     assertThat(data()).containsEntry("0.25.example.org.a1.zone", ";".repeat(10));
     view().edit(now -> without(now, "0/25.example.org"));
-    assertThat(data()).containsOnlyKeys("additions.json");
+    assertThat(data()).containsOnlyKeys("additions.json", Removals.FILE);
     assertThat(zones(here.cluster())).containsExactly("example.com");
   }
 

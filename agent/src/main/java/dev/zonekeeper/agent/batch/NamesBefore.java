@@ -1,6 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
-import java.util.HashSet;
+import dev.zonekeeper.dns.NameMap;
 import java.util.Set;
 import org.xbill.DNS.Name;
 
@@ -12,8 +12,8 @@ import org.xbill.DNS.Name;
  */
 final class NamesBefore {
   private final int zoneLabels;
-  private final Set<Name> names = new HashSet<>();
-  private final Set<Name> above = new HashSet<>();
+  private final Set<Name> names = NameMap.newSet();
+  private final Set<Name> above = NameMap.newSet();
 
   NamesBefore(Name zone) {
     this.zoneLabels = zone.labels();

@@ -1,7 +1,7 @@
 package dev.zonekeeper.agent.commit;
 
+import dev.zonekeeper.dns.NameMap;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.xbill.DNS.Name;
@@ -15,7 +15,7 @@ final class Touched {
   private static final int MOST = 50_000;
 
   private final Name zone;
-  private final Map<Name, Integer> names = new HashMap<>();
+  private final Map<Name, Integer> names = new NameMap<>();
   private boolean areTooMany;
 
   Touched(Name zone) {

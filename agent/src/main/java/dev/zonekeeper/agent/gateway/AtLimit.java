@@ -28,7 +28,7 @@ public final class AtLimit {
   public enum Limit {
     UPDATES("has the most updates under way, and more are turned away"),
     LARGE_UPDATES("has the most records in large updates under way, and more are turned away"),
-    OCTETS("has the most octets of updates under way, and more are turned away"),
+    OCTETS("has the most octets of messages under way, and more are turned away"),
     GROWTH("takes much of the memory or the disk, and may take no more"),
     CHANGES("an update that changes too many records at once was refused"),
     TRANSFERS("has the most zone transfers, and more are turned away"),

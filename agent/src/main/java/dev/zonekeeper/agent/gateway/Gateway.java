@@ -70,13 +70,13 @@ public final class Gateway {
   private static final long MOST_WAITING_BYTES = 32 << 20;
 
   /**
-   * Of one key's long updates that are under way, and twice as many of all: the server has four
+   * Of one key's long messages that are under way, and twice as many of all: the server has four
    * times as many for all messages, and closes connections when they are taken, those of members
    * too.
    */
   private static final int MOST_OCTETS_OF_A_KEY = ServerLimits.DEFAULT.inFlightBytes() / 4;
 
-  /** An update with no more is not long: their number bounds what those take. */
+  /** A message with no more is not long: their number bounds what those take. */
   private static final int FEW_OCTETS = 512;
 
   /** What is not fragmented on its way; named's max-udp-size has the same default. */
@@ -134,12 +134,9 @@ public final class Gateway {
       new Shares<>(
           MOST_NAMES_OF_STRANGERS, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
 
-  /** Nobody waits here: he would take the same memory. */
-  private final Shares<Optional<Name>> longUpdates =
-      new Shares<>(MOST_OCTETS_OF_A_KEY, 2 * MOST_OCTETS_OF_A_KEY, 0, 0, 0);
-
-  private final Shares<Optional<Name>> longUpdatesOfStrangers =
-      new Shares<>(MOST_OCTETS_OF_A_KEY / 4, 0, 0, 0);
+  private final Octets<Optional<Name>> longMessages = new Octets<>(2 * MOST_OCTETS_OF_A_KEY);
+  private final Octets<Optional<Name>> longMessagesOfStrangers =
+      new Octets<>(MOST_OCTETS_OF_A_KEY / 2);
 
   private final Duration patience;
 
@@ -300,25 +297,33 @@ public final class Gateway {
     }
     long arrived = nanoTime.getAsLong();
     Optional<Answer> answer =
-        message.length > FEW_OCTETS
-            ? withinOctets(message, update, exchange, origin)
-            : withinNames(message, update, exchange, origin);
+        withinOctets(message, update, () -> withinNames(message, update, exchange, origin));
     if (answer.isPresent()) {
       send(message, update, answer.get(), exchange, origin);
       counters.updateTook(nanoTime.getAsLong() - arrived);
     }
   }
 
-  private Optional<Answer> withinOctets(
-      byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
-      throws InterruptedException {
-    Optional<Name> key = keyOf(message, update);
-    Shares<Optional<Name>> room = key.isPresent() ? longUpdates : longUpdatesOfStrangers;
-    try (var _ = room.enter(key, message.length, message.length, Duration.ZERO)) {
-      return withinNames(message, update, exchange, origin);
-    } catch (Admission.QueueFullException e) {
+  @FunctionalInterface
+  private interface Way {
+    Optional<Answer> take() throws IOException, InterruptedException;
+  }
+
+  private Optional<Answer> withinOctets(byte[] message, Peek.Readable readable, Way way)
+      throws IOException, InterruptedException {
+    if (message.length <= FEW_OCTETS) {
+      return way.take();
+    }
+    Optional<Name> key = keyOf(message, readable);
+    Octets<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
+    if (!room.take(key, message.length)) {
       counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(room.greediest(key)));
-      return Optional.of(Answer.notTaken("too many octets of updates are under way"));
+      return Optional.of(Answer.notTaken("too many octets of long messages are under way"));
+    }
+    try {
+      return way.take();
+    } finally {
+      room.giveBack(key, message.length);
     }
   }
 
@@ -422,11 +427,13 @@ public final class Gateway {
           message, exchange, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP (RFC 5936 4.2)");
       return;
     }
-    Answer answer =
-        transfer
-            ? transfers.take(message, query, keyOf(message, query), exchange, origin)
-            : queries.take(message, query, origin);
-    send(message, query, answer, exchange, origin);
+    Way way =
+        () ->
+            Optional.of(
+                transfer
+                    ? transfers.take(message, query, keyOf(message, query), exchange, origin)
+                    : queries.take(message, query, origin));
+    send(message, query, withinOctets(message, query, way).orElseThrow(), exchange, origin);
   }
 
   private void send(

@@ -28,8 +28,11 @@ import org.slf4j.LoggerFactory;
 public final class Whereabouts {
   private static final Logger LOG = LoggerFactory.getLogger(Whereabouts.class);
 
-  /** So many places of a member are remembered: the right one, and some mistakes. */
-  private static final int MOST = 3;
+  /**
+   * So many places of a member are remembered: the right one, and more mistakes than people make in
+   * a row.
+   */
+  private static final int MOST = 32;
 
   private final Supplier<ClusterFile> cluster;
   private final List<InetSocketAddress> own;

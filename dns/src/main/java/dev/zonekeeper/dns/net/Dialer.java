@@ -63,6 +63,10 @@ record Dialer(Supplier<List<InetSocketAddress>> places, Optional<DnsPool.Hello> 
       int millis = Math.toIntExact(Math.max(1, atMost.toMillis()));
       socket.setTcpNoDelay(true);
       socket.connect(to, millis);
+      if (to.equals(socket.getLocalSocketAddress())) { // the kernel chose that very port
+        socket.setSoLinger(true, 0); // or who is to listen there would find it taken for a minute
+        throw new IOException("nobody listens");
+      }
       if (hello.isPresent()) {
         socket.setSoTimeout(millis);
         greet(socket, hello.get());

@@ -36,6 +36,7 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
+  private static final int SHORT = 512;
   private static final int MAX_UDP_SOCKETS = 16;
   private static final Duration SAID_AGAIN_AFTER = Duration.ofSeconds(10);
 
@@ -219,10 +220,15 @@ public final class DnsServer implements AutoCloseable {
   /** The message is there; takes the memory that was not reserved for it while it came in. */
   void whole(int reserved, int length) throws IOException {
     arriving.removeBytes(reserved);
-    if (!inFlight.addBytes(length - reserved)) {
+    if (!inFlight.addBytes(counted(length) - reserved)) {
       inFlight.removeBytes(reserved);
       throw overloaded();
     }
+  }
+
+  /** Their number bounds what short messages take, so long ones cannot keep them out. */
+  private static int counted(int length) {
+    return length > SHORT ? length : 0;
   }
 
   /** Answers that clients have not read became more by so many bytes, or fewer. */
@@ -255,7 +261,7 @@ public final class DnsServer implements AutoCloseable {
     if (stopping) {
       return;
     }
-    if (inFlight.addBytes(message.length)) {
+    if (inFlight.addBytes(counted(message.length))) {
       handle(message, exchange, () -> {});
     } else {
       refuse(message, exchange);
@@ -287,13 +293,13 @@ public final class DnsServer implements AutoCloseable {
           log.warn("{}: a message was not handled", exchange.client(), e);
         } finally {
           inFlight.removeMessage();
-          inFlight.removeBytes(message.length);
+          inFlight.removeBytes(counted(message.length));
           done.run();
         }
       });
     } else {
       refuse(message, exchange);
-      inFlight.removeBytes(message.length);
+      inFlight.removeBytes(counted(message.length));
       done.run();
     }
   }

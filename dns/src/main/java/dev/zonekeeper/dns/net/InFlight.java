@@ -20,7 +20,7 @@ final class InFlight {
   }
 
   boolean addBytes(int more) {
-    return add(bytes, more, maxBytes);
+    return more == 0 || add(bytes, more, maxBytes);
   }
 
   void removeMessage() {

@@ -10,10 +10,10 @@ import java.time.Duration;
  *     the network that holds the most ({@link Displacement}), or is closed as soon as it is
  *     accepted
  * @param inFlight messages that are being handled at a time, UDP and TCP together
- * @param inFlightBytes the bytes of those, and of what is being received over TCP, which may be
- *     three quarters of it at most; the first 512 bytes of a message are not counted before it is
- *     whole. As many again are for answers that TCP clients have not read: past that, the one with
- *     the most is closed
+ * @param inFlightBytes the bytes of those that have more than 512, and of what is being received
+ *     over TCP, which may be three quarters of it at most; the first 512 bytes of a message are not
+ *     counted before it is whole. As many again are for answers that TCP clients have not read:
+ *     past that, the one with the most is closed
  * @param inFlightPerConnection messages of one TCP connection that are being handled; while there
  *     are so many, the connection is not read
  * @param unreadBytes how many bytes of answers wait for a TCP client that does not read them; while
@@ -38,8 +38,8 @@ public record ServerLimits(
     int udpReceiveBuffer) {
 
   /**
-   * For thousands of clients at once. What the messages take is a sixth of the heap at most: 16 MiB
-   * of the agent's 96.
+   * For thousands of clients at once. What long messages take is a sixth of the heap at most: 16
+   * MiB of the agent's 96.
    */
   public static final ServerLimits DEFAULT =
       new ServerLimits(

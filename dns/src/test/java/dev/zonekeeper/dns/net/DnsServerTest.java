@@ -457,6 +457,25 @@ class DnsServerTest {
   }
 
   @Test
+  void longMessagesThatHaveTakenAllMemoryKeepNoShortOneOut() throws Exception {
+    CountDownLatch release = new CountDownLatch(1);
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT.withBytes(5_000, 1 << 20, 65535),
+            (message, exchange) -> {
+              if (message.length == 5_000) {
+                release.await();
+              }
+              exchange.answer(answer(message));
+            });
+    send(udp(server), query(1, 5_000));
+    await().until(() -> server.messagesInFlight() == 1);
+
+    assertThat(exchange(tcp(server), query(2, 512))).hasSize(512);
+    release.countDown();
+  }
+
+  @Test
   void oneConnectionCannotTakeAllTheMessagesInFlight() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     AtomicInteger atWork = new AtomicInteger();

@@ -63,6 +63,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private final String lease;
   private final String termKey;
   private final String label;
+  private final Optional<String> onlyWith;
   private final Timing timing;
   private final Log log;
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
@@ -81,6 +82,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private Optional<Long> backSince = Optional.of(System.nanoTime());
 
   private volatile Optional<String> objection = Optional.empty();
+  private volatile Optional<String> unselected = Optional.empty();
   private volatile boolean closed;
 
   /**
@@ -89,15 +91,24 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
    * @param self the name of this pod
    * @param lease whose leader it is about
    * @param label the label's key; its values are {@code leader} and {@code standby}
+   * @param onlyWith {@code KEY=VALUE} of a label without which the pod must not lead
    */
   public PodRoles(
-      Api api, String namespace, String self, String lease, String label, Timing timing, Log log) {
+      Api api,
+      String namespace,
+      String self,
+      String lease,
+      String label,
+      Optional<String> onlyWith,
+      Timing timing,
+      Log log) {
     this.api = api;
     this.pods = "/api/v1/namespaces/" + namespace + "/pods";
     this.self = self;
     this.lease = lease;
     this.termKey = lease + TERM;
     this.label = label;
+    this.onlyWith = onlyWith;
     this.timing = timing;
     this.log = log;
     this.thread = Thread.ofPlatform().daemon().name("pod-roles").start(this::run);
@@ -148,6 +159,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
+      lookAtLabels(pod);
       isLabelOurs |= isOurs(pod);
       objection = isLabelOurs ? Optional.empty() : foreignLabel(pod).map(this::inWords);
       if (objection.isPresent()) {
@@ -209,7 +221,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** What the pod has there for something else; empty too if that cannot be asked now. */
   public Optional<String> foreignLabel() {
     try {
-      return foreignLabel(api.metadata(pods + "/" + self));
+      Json pod = api.metadata(pods + "/" + self);
+      lookAtLabels(pod);
+      return foreignLabel(pod);
     } catch (IOException later) {
       return Optional.empty(); // each word looks again
     }
@@ -231,7 +245,20 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
    */
   @Override
   public Optional<String> objection() {
-    return objection;
+    return objection.or(() -> unselected);
+  }
+
+  /**
+   * A copy made by {@code kubectl debug}, or a pod taken out of its Service, would lead for nobody.
+   */
+  private void lookAtLabels(Json pod) {
+    unselected =
+        onlyWith
+            .filter(wanted -> {
+              String[] parts = wanted.split("=", 2);
+              return !parts[1].equals(pod.get("labels").get(parts[0]).text());
+            })
+            .map(wanted -> "its pod lacks the label " + wanted);
   }
 
   private void follow(Json pod, String why) throws IOException {
