@@ -95,15 +95,17 @@ final class AskedZones {
                     && !wish.lacksSeedOf(zone.zone())
                     && asked.contains(new Asked(zone.zone(), zone.id())));
     gone.removeAll(stay);
-    // What this member does not replace takes updates meanwhile: so no other may do that later.
+    // What this member does not take away takes updates meanwhile: so no other may do that later.
+    // But a file with revisions that lacks a zone may be about to be followed by one that has it.
     stay.addAll(
         names(
             now,
             zone ->
                 !wish.isFor(zone)
-                    && !zone.isStatic()
-                    && wish.zones().containsKey(zone.zone())
-                    && !gone.contains(zone.zone())));
+                    && !gone.contains(zone.zone())
+                    && (wish.zones().containsKey(zone.zone())
+                        ? !zone.isStatic()
+                        : highestRevision == 0)));
     return new Verdict(wish, gone, stay, marks(now, wish, stay));
   }
 

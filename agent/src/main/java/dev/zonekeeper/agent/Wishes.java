@@ -187,7 +187,7 @@ final class Wishes {
     waitsFor =
         held.isEmpty()
             ? null
-            : "the cluster file took most zones away at once, or is an older one; the cluster keeps %d. If that was meant, remove them one by one: %s"
+            : "the cluster file took most zones away at once, or some while no leader saw it, or is an older one; the cluster keeps %d. If that was meant, remove them one by one: %s"
                 .formatted(held.size(), some(held));
     if (waitsFor != null && !waitsFor.equals(before)) {
       LOG.error("{}", waitsFor);

@@ -162,6 +162,14 @@ final class AskedZonesTest {
   }
 
   @Test
+  void and_one_that_the_file_lost_before_this_member_began() {
+    after("abcd", 0, FIVE);
+
+    assertThat(new AskedZones(() -> wish, Set::of).judge(FIVE).marks())
+        .containsOnlyKeys(zones("e"));
+  }
+
+  @Test
   void one_that_is_kept_is_not_replaced() {
     after("a", 2, FIVE);
 

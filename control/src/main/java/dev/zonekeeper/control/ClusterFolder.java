@@ -216,7 +216,7 @@ public record ClusterFolder(Path root) implements Place {
 
   @Override
   public void discard(Path kept) throws IOException {
-    if (kept.startsWith(seeds()) || kept.startsWith(keys())) {
+    if (kept.startsWith(seeds()) || (kept.startsWith(keys()) && !kept.equals(clusterKey()))) {
       Files.deleteIfExists(kept);
     }
   }

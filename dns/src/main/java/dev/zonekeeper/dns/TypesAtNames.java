@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 
@@ -57,6 +58,11 @@ public final class TypesAtNames {
   /** The names that the update adds to. */
   public Set<Name> names() {
     return Collections.unmodifiableSet(types.keySet());
+  }
+
+  /** Those of all names together. */
+  public Set<Integer> all() {
+    return types.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
   }
 
   /** Takes in what is in the answer section: of a name, or of a transfer of the whole zone. */

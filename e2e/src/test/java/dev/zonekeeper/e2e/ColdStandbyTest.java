@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the leaders of deploy/elect/bind.yaml do to their volume, with terms given by hand. */
+/** What the leaders of deploy/elect/bind/bind.yaml do to their volume, with terms given by hand. */
 final class ColdStandbyTest {
   private static final String ADDRESS = "192.0.2.1";
 
@@ -32,7 +32,7 @@ final class ColdStandbyTest {
     volume = Files.createDirectory(folder.resolve("volume"));
     key = folder.resolve("update.key");
     TsigKey.generate("update", new SecureRandom()).write(key);
-    String manifest = Files.readString(Repository.root().resolve("deploy/elect/bind.yaml"));
+    String manifest = Files.readString(Repository.root().resolve("deploy/elect/bind/bind.yaml"));
     for (String one : manifest.split("\n---\n", -1)) {
       if (one.contains("kind: ConfigMap")) {
         files = new YAMLMapper().readTree(one).get("data");

@@ -57,7 +57,7 @@ final class ElectPageTest {
   }
 
   private static String manifest(String example) {
-    return Repository.root().resolve("deploy/elect/" + example + ".yaml").toString();
+    return Repository.root().resolve("deploy/elect/%s/%<s.yaml".formatted(example)).toString();
   }
 
   /** In the namespace that the page uses: the default one. */
@@ -84,7 +84,7 @@ final class ElectPageTest {
 
   @Test
   void one_nginx_of_three_serves_whatever_happens_to_it() {
-    run("deploy/elect/nginx.yaml");
+    run("deploy/elect/nginx/nginx.yaml");
     run("kubectl patch lease web"); // or nobody leads for the rest of 15 s
     try (Answerers client = new Answerers(service("web"))) {
       String first = client.awaitOtherThan("");
@@ -137,7 +137,7 @@ final class ElectPageTest {
 
   @Test
   void a_person_says_which_one_serves() {
-    run("deploy/elect/by-hand.yaml");
+    run("deploy/elect/by-hand/by-hand.yaml");
     try (Answerers client = new Answerers(service("site"))) {
       client.awaitOtherThan("");
       run("kubectl patch configmap site");
@@ -157,7 +157,7 @@ final class ElectPageTest {
   @Test
   void bind_runs_where_the_leader_is_and_finds_what_the_last_one_wrote() throws IOException {
     shareAVolume();
-    run("deploy/elect/bind.yaml");
+    run("deploy/elect/bind/bind.yaml");
     String address = kubectl("get", "service", "cold", "-o", "jsonpath={.spec.clusterIP}");
     String update =
         "server %s\nzone example.com\nupdate add hello.example.com 60 A 192.0.2.1\nsend\n"

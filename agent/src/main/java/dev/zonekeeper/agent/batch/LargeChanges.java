@@ -63,6 +63,7 @@ final class LargeChanges {
   private final NamedZones zones;
   private final Map<Name, Look> looks = new ConcurrentHashMap<>();
   private final BiPredicate<Name, Name> hasRights;
+  private final RareTypes rareTypes = new RareTypes();
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
@@ -70,6 +71,12 @@ final class LargeChanges {
       new ExtendedError(
           ExtendedError.PROHIBITED,
           "a name would have records of more than %d unusual types".formatted(TypesAtNames.MOST));
+
+  private static final ExtendedError TOO_MANY_RARE_TYPES =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "the zone would get more than %d different types from TYPE%d up within an hour"
+              .formatted(RareTypes.MOST, RareTypes.FIRST));
 
   /**
    * @param hasRights whether a key, the first, may change anything in a zone
@@ -110,6 +117,10 @@ final class LargeChanges {
           && isServed(update)
           && changed(update, arrived) > MOST) {
         why = TOO_LARGE;
+      } else if (mayHaveTooManyTypes
+          && !rareTypes.admit(
+              update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
+        why = TOO_MANY_RARE_TYPES;
       } else {
         return Optional.empty();
       }

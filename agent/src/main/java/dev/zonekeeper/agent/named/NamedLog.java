@@ -78,7 +78,11 @@ public final class NamedLog {
       Pattern.compile("zone (\\S+)/IN: transferred serial (\\d{1,10})(?!\\d).*");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
-  private static final String ABOUT_A_CLIENT = "client ";
+
+  /** Of a request; or of a record whose target has no address, at each loading of its zone. */
+  private static final Pattern OF_A_CLIENT =
+      Pattern.compile("client |zone \\S+: \\S+/(MX|NS|SRV) '");
+
   private static final String TRANSFERS_IN = "xfer-in";
 
   private static final Logger LOG = LoggerFactory.getLogger(NamedLog.class);
@@ -103,7 +107,7 @@ public final class NamedLog {
   /** Takes a line as named wrote it. */
   public void accept(String raw) {
     Line line = parse(raw);
-    if (!line.text.startsWith(ABOUT_A_CLIENT) || ofClients.admits()) {
+    if (!OF_A_CLIENT.matcher(line.text).lookingAt() || ofClients.admits()) {
       Logger logger = LoggerFactory.getLogger("named." + line.category);
       logger.atLevel(loggedAs(line)).log(line.text);
     }

@@ -288,6 +288,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             fence(other, leader);
           }
         });
+    takeFromOtherLeaders(leader); // those that have ended
     claim(leader);
   }
 

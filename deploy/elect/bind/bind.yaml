@@ -60,6 +60,7 @@ data:
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
     set -euo pipefail
+    ulimit -c 0 # or each later term would copy it
     cd /var/lib/named
     new=new-$ZONEKEEPER_TERM
     rm -rf "$new"
