@@ -163,7 +163,7 @@ final class DisksTest {
       cluster.kill(member, What.BOTH, Signal.KILL);
       cluster.wipe(member);
       cluster.start(member);
-      cluster.awaitWhole();
+      cluster.awaitStatus("all are in sync again", s -> s.inSync().size() == 3);
       writers.stopAndCheck(cluster);
     }
   }
