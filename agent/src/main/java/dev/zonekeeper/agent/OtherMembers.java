@@ -61,6 +61,9 @@ final class OtherMembers {
 
   /** A heartbeat of another member came in. */
   void heard(Sender from, Facts facts) {
+    if (!parts.peers().isOfThisCluster(facts)) {
+      return;
+    }
     boolean isOfPrimarySet = isOfPrimarySet(from.member());
     if (!isOfPrimarySet && parts.cluster().current().member(from.member()).isEmpty()) {
       opinion(from, facts); // which does not count, but it may know of a later epoch

@@ -145,6 +145,13 @@ final class FollowerTurn {
     if (t.s.storeAway) {
       return;
     }
+    if (t.s.outdated.filter(there -> t.s.isForeign(there.lease())).isPresent()) {
+      // Nor does it ask anybody: a member with an empty disk would believe its epoch.
+      t.s.why =
+          "its disk is of another cluster than the lease, so it takes no part; see"
+              + " docs/operations/disk-of-another-cluster.md";
+      return;
+    }
     switch (Recovery.judge(t.s, t.now)) {
       case Recovery.Wait wait -> {
         t.s.why = wait.why();

@@ -43,11 +43,6 @@ sealed interface Recovery {
   record Wait(String why) implements Recovery {}
 
   static Recovery judge(Standing s, Moment now) {
-    if (s.outdated.filter(there -> s.isForeign(there.lease())).isPresent()) {
-      return new Wait(
-          "its disk is of another cluster than the lease, so it takes no part; give it an empty"
-              + " one, or see docs/operations/disk-of-another-cluster.md");
-    }
     Map<String, Claim> claims = claims(s, now);
     claims.put(s.self.name(), s.claim());
     Optional<Lease> newest = newest(claims.values());

@@ -34,6 +34,7 @@ class FoundersTest {
       Play a = ofTheEarlierCluster(OLD_A).sees(present(epoch)).afterMillis(60_000);
 
       assertThat(a.role()).isEqualTo(new Role.Following());
+      assertThat(a.did()).doesNotContain(new Action.AskClaims());
       assertThat(a.standing().leaderName()).isEmpty();
       assertThat(a.standing().why()).contains("its disk is of another cluster");
     }

@@ -156,7 +156,6 @@ final class DisksTest {
 
       cluster.awaitStatus(
           "it says why it stays out", s -> s.member(member).why().contains("of another cluster"));
-      await().until(() -> !cluster.logs().mentions(member, "is not listened to").isEmpty());
       writers.awaitMore(SOME);
       cluster.zonekeeper("switchover").expect(0);
       writers.awaitMore(SOME);

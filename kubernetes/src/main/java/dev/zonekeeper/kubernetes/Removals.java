@@ -25,9 +25,10 @@ final class Removals {
   /** A member that has missed more than these keeps the zones. */
   private static final int EARLIER_NOTES = 1_000;
 
-  /** The note that would take each zone away that was in a list. */
+  /** Which zone of each name was asked for first since the last removal, as its note. */
   private final Map<Name, String> awaited = new HashMap<>();
 
+  private Additions last = Additions.NONE;
   private volatile Set<Name> unmeant = Set.of();
 
   /** The notes after a change of the list. */
@@ -40,7 +41,11 @@ final class Removals {
 
   /** Takes in the list and the notes of now. */
   void see(Additions now, List<String> notes) {
-    awaited.values().removeAll(Set.copyOf(notes));
+    Set<String> noted = Set.copyOf(notes);
+    last.zones().stream()
+        .filter(zone -> noted.contains(noteFor(zone)))
+        .forEach(zone -> awaited.remove(zone.name()));
+    last = now;
     Map<Name, String> lacking = new HashMap<>(awaited);
     for (ClusterFile.Zone zone : now.zones()) {
       String note = noteFor(zone);

@@ -31,10 +31,21 @@ class RemovalsTest {
   void an_older_list_takes_none_away_whatever_it_says_of_an_earlier_zone_of_that_name() {
     see(SECOND, "");
 
-    see(FIRST, "");
-    assertThat(removals.unmeant()).containsExactly(ZONE);
     see(Additions.NONE, Removals.after("", FIRST, Additions.NONE));
     assertThat(removals.unmeant()).containsExactly(ZONE);
+    see(FIRST, "");
+    assertThat(removals.unmeant()).containsExactly(ZONE);
+  }
+
+  @Test
+  void a_removal_by_an_earlier_version_does_not_keep_the_next_zone_of_that_name() {
+    see(FIRST, "");
+    see(Additions.NONE, "");
+    see(SECOND, "");
+
+    see(Additions.NONE, Removals.after("", SECOND, Additions.NONE));
+
+    assertThat(removals.unmeant()).isEmpty();
   }
 
   @Test

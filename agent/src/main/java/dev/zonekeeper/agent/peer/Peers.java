@@ -171,7 +171,11 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
       throws IOException, InterruptedException {
     byte[] bytes = codec.encode(new Heartbeat(self.get(), facts));
     byte[] answer = pool(member, Purpose.TALK).exchange(bytes, timeout);
-    return new Facts(codec.decodeFacts(bytes, answer));
+    Facts said = new Facts(codec.decodeFacts(bytes, answer));
+    if (!isOfThisCluster(said)) {
+      throw new BadPeerMessage(member + " is of another cluster");
+    }
+    return said;
   }
 
   private DnsPool.Hello hello(Key key) {
@@ -195,7 +199,11 @@ public final class Peers implements MemberLink, Forwarding, AutoCloseable {
     };
   }
 
-  private boolean isOfThisCluster(Facts other) {
+  /**
+   * Whether who says this is to be listened to. When a connection began, one side may not have
+   * known yet.
+   */
+  public boolean isOfThisCluster(Facts other) {
     Founders own = founders.get();
     boolean isStranger =
         own.areForeignTo(other.sender().incarnation(), other.founders())

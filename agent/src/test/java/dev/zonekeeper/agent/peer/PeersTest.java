@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.peer.Peers.Purpose;
@@ -14,6 +15,7 @@ import dev.zonekeeper.dns.Sender;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsServer;
 import dev.zonekeeper.dns.net.Exchange;
+import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.ServerLimits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,6 +59,7 @@ class PeersTest {
   private DnsServer old;
   private ClusterFile file;
   private Peers peers;
+  private volatile Founders founders = Founders.UNKNOWN;
 
   @BeforeEach
   void open() throws IOException {
@@ -69,7 +72,7 @@ class PeersTest {
     return new Peers(
         codec,
         () -> new Sender("me", "1"),
-        () -> Founders.UNKNOWN,
+        () -> founders,
         new Whereabouts(
                 () -> file,
                 List.of(old.address()),
@@ -89,7 +92,8 @@ class PeersTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         EnumSet.of(DnsServer.Transport.TCP),
         ServerLimits.PEERS,
-        new PeerServer(codec, () -> new Facts(Map.of("member", name)), silent));
+        new PeerServer(
+            codec, () -> new Facts(Map.of("member", name, "lease-founders", "a,b")), silent));
   }
 
   @AfterEach
@@ -144,6 +148,18 @@ class PeersTest {
 
     assertThat(peers.ask("old", Map.of(), LONG).values()).containsEntry("member", "old");
     assertThat(old.openConnections()).isEqualTo(1);
+  }
+
+  @Test
+  void aMemberOfAnotherClusterIsNotListenedToOnAnOldConnectionOrANewOne() throws Exception {
+    peers.ask("old", Map.of(), LONG);
+
+    founders = Founders.parse("x,y");
+
+    assertThatThrownBy(() -> peers.ask("old", Map.of(), LONG))
+        .hasMessageContaining("another cluster");
+    assertThatThrownBy(() -> peers.to("old").exchange(QUERY, LONG))
+        .isInstanceOf(NotSentException.class);
   }
 
   /** As after a mistake in the cluster file, which members that run do not follow. */
