@@ -288,7 +288,6 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             fence(other, leader);
           }
         });
-    takeFromOtherLeaders(leader); // those that have ended
     claim(leader);
   }
 
