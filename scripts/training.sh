@@ -41,7 +41,8 @@ elect_arguments() {
   local jars=("$dist"/lib/zonekeeper-{elect,cluster,core}-*.jar "$dist"/lib/jackson-core-*.jar)
   arguments "$1" elect.Main "$2" -Xms5m -Xmx32m -Xmn1m -XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10 -Xss256k -XX:+ExitOnOutOfMemoryError \
     -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=20 -XX:ReservedCodeCacheSize=8m -XX:TrimNativeHeapInterval=10000 \
-    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${@:3}"
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTRecordTraining -XX:-AOTReplayTraining -XX:-AOTAdapterCaching \
+    -XX:StringTableSize=1024 "${@:3}"
 }
 
 can_train() { [ -z "$(missing_programs named named-checkconf rndc nsupdate)" ]; }

@@ -80,18 +80,35 @@ data:
     if [ -n "$last" ]; then
       rm -f "term-$last"/{tmp-*,*.jnw} # named was killed as it wrote the zone, or shortened the journal
       cp -R "term-$last/." "$new"
-    elif own=$(grep -Ex 'example\.com(\.jnl)?' <<<"$all"); then
-      cp $own "$new" # a zone that you have put on the volume
-    else
-      cp /etc/cold/example.com "$new"
     fi
     find "$new" -name '*.jnl' -empty -delete # named was killed as it made it
-    # With a zone that cannot be loaded this replica ends, and another one tries.
-    (cd "$new" && named-checkconf -zj /etc/cold/named.conf && sync ./* .)
+    cd "$new"
+    # A zone that is new begins with the file that you have put on the volume, or else with that of the ConfigMap.
+    cp /etc/cold/named.conf wanted.conf
+    added=()
+    for file in $(named-checkconf -px wanted.conf | sed -En 's|^\s*file "([^/"]+)";|\1|p'); do
+      [[ ! -e $file && ! -e $file.jnl ]] || continue
+      added+=("$file" "$file.jnl")
+      if own=$(grep -Fx -e "$file" -e "$file.jnl" <<<"$all"); then
+        (cd .. && cp $own "$new")
+      elif [ -e "/etc/cold/$file" ]; then
+        cp "/etc/cold/$file" .
+      fi
+    done
+    if named-checkconf -zj wanted.conf; then
+      mv wanted.conf named.conf
+    else
+      echo "what the ConfigMap says is refused: this term goes on with the named.conf of the last one" >&2
+      rm -f wanted.conf "${added[@]}"
+      # With a zone that cannot be loaded this replica ends, and another one tries.
+      named-checkconf -zj named.conf
+    fi
+    sync ./* .
+    cd ..
     mv -T "$new" "term-$ZONEKEEPER_TERM"
     sync .
     cd "term-$ZONEKEEPER_TERM"
-    exec named -f -g -c /etc/cold/named.conf
+    exec named -f -g -c named.conf
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -111,7 +128,7 @@ spec:
       containers:
         - name: named
           image: registry.example/zonekeeper:0.1.0
-          args: [elect, --lease, cold, --only-with, app=cold, --, bash, /etc/cold/start]
+          args: [elect, --lease, cold, --only-with, app=cold, --unready-for, "10", --, bash, /etc/cold/start]
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

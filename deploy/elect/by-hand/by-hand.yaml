@@ -17,6 +17,8 @@ rules:
   - {apiGroups: [""], resources: [configmaps], resourceNames: [site], verbs: [get, list, watch]}
   # For the label. With --label none this line goes, and a Service cannot select the leader.
   - {apiGroups: [""], resources: [pods], verbs: [get, list, patch]}
+  # For the condition that says why a pod does not lead. All else works without it.
+  - {apiGroups: [""], resources: [pods/status], resourceNames: [site-0, site-1, site-2], verbs: [patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

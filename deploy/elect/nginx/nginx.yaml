@@ -78,7 +78,7 @@ spec:
                   read -rt 1 _ code _ <&3 && [[ $code = [23]* ]]
               }
               until (answers) 2>/dev/null; do sleep 0.2; done
-              exec zonekeeper elect --lease web --only-with app=web --http 8081
+              exec zonekeeper elect --lease web --only-with app=web --unready-for 10 --http 8081
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class ColdStandbyTest {
   @TempDir private Path folder;
   private Path volume;
   private Path key;
-  private JsonNode files;
+  private ObjectNode files;
 
   @BeforeEach
   void aVolume() throws IOException {
@@ -35,7 +36,7 @@ final class ColdStandbyTest {
     String manifest = Files.readString(Repository.root().resolve("deploy/elect/bind/bind.yaml"));
     for (String one : manifest.split("\n---\n", -1)) {
       if (one.contains("kind: ConfigMap")) {
-        files = new YAMLMapper().readTree(one).get("data");
+        files = new YAMLMapper().readTree(one).withObjectProperty("data");
       }
     }
   }
@@ -130,12 +131,37 @@ final class ColdStandbyTest {
     assertThat(volume.resolve("term-1.bak")).exists();
   }
 
+  @Test
+  void a_second_zone_comes_with_the_next_term_and_a_mistake_in_it_stops_nothing()
+      throws IOException {
+    int port = FreePorts.block(1);
+    new Leader(1, port).serving().close();
+    files.put(
+        "named.conf",
+        files.get("named.conf").asText() + "zone example.org { type primary; file \"org\"; };");
+    files.put("org", "a mistake");
+    try (Leader next = new Leader(2, port).serving()) {
+      next.add("first.example.com A " + ADDRESS).expect(0);
+    }
+
+    files.set("org", files.get("example.com"));
+
+    try (Leader last = new Leader(3).serving()) {
+      assertThat(Answers.at(last.address, "ns.example.org", "A")).containsExactly("192.0.2.53");
+      assertThat(Answers.at(last.address, "first.example.com", "A")).containsExactly(ADDRESS);
+    }
+  }
+
   private final class Leader implements AutoCloseable {
-    private final InetSocketAddress address =
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.block(1));
+    private final InetSocketAddress address;
     private final Daemon start;
 
     Leader(int term) throws IOException {
+      this(term, FreePorts.block(1));
+    }
+
+    Leader(int term, int port) throws IOException {
+      address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
       Path etc = Files.createDirectory(folder.resolve("etc-" + term));
       for (Map.Entry<String, JsonNode> file : files.properties()) {
         Files.writeString(

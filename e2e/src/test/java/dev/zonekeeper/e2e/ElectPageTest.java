@@ -150,7 +150,10 @@ final class ElectPageTest {
       client.awaitSilence();
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(run("custom-columns")).contains("names site-9"));
+          .untilAsserted(() -> {
+            assertThat(run("custom-columns")).contains("names site-9");
+            assertThat(run(".status.conditions")).contains("names site-9");
+          });
     }
   }
 

@@ -212,4 +212,39 @@ class ElectWithApiTest {
     pods.choose("");
     await().atMost(SOON).until(() -> pods.why("web-0").endsWith("is empty: nobody leads"));
   }
+
+  @Test
+  void only_a_pod_that_is_ready_leads() throws IOException {
+    pods.createLease();
+    start("web-0", "--unready-for", "1");
+    start("web-1", "--unready-for", "600");
+    await().atMost(SOON).until(() -> pods.why("web-1").equals("its pod is not ready"));
+    pods.ready("web-0", "True");
+    awaitRoles("leader", "standby");
+
+    pods.ready("web-1", "True");
+    pods.ready("web-0", "False");
+
+    awaitRoles("standby", "leader");
+  }
+
+  @Test
+  void a_silent_leader_loses_the_label_when_nobody_is_named_and_the_status_says_why()
+      throws IOException {
+    pods.createLease();
+    pods.choose("web-0");
+    pods.ready("web-1", "True");
+    Replica first = start("web-0", "--by-hand", "web");
+    start("web-1", "--by-hand", "web");
+    awaitRoles("leader", "standby");
+
+    Replica.signal(first.java(), "STOP");
+    pods.choose("web-7");
+
+    awaitRoles("standby", "standby");
+    assertThat(pods.conditions("web-1"))
+        .containsExactlyInAnyOrder(
+            "Ready True null",
+            "web.zonekeeper.dev/leads False \"leader\" in configmap web names web-7");
+  }
 }

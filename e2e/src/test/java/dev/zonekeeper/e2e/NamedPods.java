@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -102,6 +103,26 @@ final class NamedPods implements AutoCloseable {
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"metadata\": {\"labels\": {\"%s\": \"%s\"}}}".formatted(key, value));
+  }
+
+  /** What a kubelet says. */
+  void ready(String pod, String status) {
+    client
+        .pods()
+        .inNamespace(NAMESPACE)
+        .withName(pod)
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.STRATEGIC_MERGE),
+            "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}}"
+                .formatted(status));
+  }
+
+  /** Type, status and message of each. */
+  List<String> conditions(String pod) {
+    return pod(pod).getStatus().getConditions().stream()
+        .map(it -> "%s %s %s".formatted(it.getType(), it.getStatus(), it.getMessage()))
+        .toList();
   }
 
   /** A lease as a manifest makes it, that nobody has had. */

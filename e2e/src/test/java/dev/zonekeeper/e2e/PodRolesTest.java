@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.elect.Log;
 import dev.zonekeeper.elect.Timing;
 import dev.zonekeeper.elect.kubernetes.Api;
+import dev.zonekeeper.elect.kubernetes.OwnPod;
 import dev.zonekeeper.elect.kubernetes.PodRoles;
 import dev.zonekeeper.kubernetes.ApiServer;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +65,7 @@ class PodRolesTest {
             self,
             "web",
             "role",
-            Optional.empty(),
+            OwnPod.Rules.NONE,
             TIMING,
             new Log(
                 line -> {

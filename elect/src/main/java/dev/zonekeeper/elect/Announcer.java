@@ -2,7 +2,7 @@ package dev.zonekeeper.elect;
 
 import java.util.function.BooleanSupplier;
 
-/** Tells others who leads. Both methods return at once. */
+/** Tells others who leads. All methods return at once. */
 public interface Announcer {
   /** Tells nobody. */
   Announcer NONE =
@@ -24,4 +24,7 @@ public interface Announcer {
 
   /** This replica does not lead. */
   void follows(String why);
+
+  /** The lease of this term has run out, and its holder may not take it again. */
+  default void abandoned(long term) {}
 }

@@ -134,11 +134,15 @@ public final class Candidate {
             .or(() ->
                 Optional.of("what runs the program does not answer")
                     .filter(silent -> !around.hands().answer()));
+    Duration left = seen.get().at().plus(seen.get().respected()).minus(around.uptime().now());
     if (objection.isPresent()) {
+      Lease lease = now.get().lease();
+      if (!left.isPositive() && lease.holder().filter(around.nomination()::excludes).isPresent()) {
+        around.announcer().abandoned(lease.epoch());
+      }
       standBy(objection.get());
       return new Pause(timing.retry());
     }
-    Duration left = seen.get().at().plus(seen.get().respected()).minus(around.uptime().now());
     if (left.isPositive()) {
       standBy(whyItWaits(now.get().lease()));
       return new Pause(left);

@@ -5,6 +5,7 @@ import dev.zonekeeper.elect.Arguments.Wrong;
 import dev.zonekeeper.elect.kubernetes.Api;
 import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.elect.kubernetes.ByHand;
+import dev.zonekeeper.elect.kubernetes.OwnPod;
 import dev.zonekeeper.elect.kubernetes.PodRoles;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -167,9 +168,7 @@ final class ElectCommand {
         String pod = given.environment().getOrDefault("POD_NAME", self);
         checkName(Option.NAME, pod, OBJECT);
         PodRoles roles =
-            keep(
-                new PodRoles(
-                    api, namespace, pod, lease, label, given.get(Option.ONLY_WITH), timing, log()));
+            keep(new PodRoles(api, namespace, pod, lease, label, podRules(), timing, log()));
         Optional<String> foreign = roles.foreignLabel();
         if (foreign.isPresent()) {
           throw new Wrong(
@@ -292,6 +291,13 @@ final class ElectCommand {
     }
   }
 
+  private OwnPod.Rules podRules() {
+    return new OwnPod.Rules(
+        given.get(Option.ONLY_WITH),
+        Optional.of(Option.UNREADY_FOR).filter(given::has).map(given::seconds),
+        given.has(Option.BY_HAND));
+  }
+
   private void check() {
     boolean beside =
         given.has(Option.DIR) || given.has(Option.ON_LEAD) || given.has(Option.ON_FOLLOW);
@@ -311,14 +317,19 @@ final class ElectCommand {
     if (given.has(Option.LEASE_FILE) && given.has(Option.BY_HAND)) {
       throw new Wrong("--by-hand needs a ConfigMap, and --lease-file is for where there is none");
     }
+    boolean isLabelled =
+        !given.has(Option.LEASE_FILE) && !given.get(Option.LABEL).orElseThrow().equals("none");
+    for (Option option : List.of(Option.ONLY_WITH, Option.UNREADY_FOR)) {
+      if (given.has(option) && !isLabelled) {
+        throw new Wrong(
+            option.word + " needs a pod that is labelled: no --lease-file, no --label none");
+      }
+    }
     given.get(Option.ONLY_WITH).ifPresent(this::checkOnlyWith);
   }
 
   private void checkOnlyWith(String label) {
     String own = given.get(Option.LABEL).orElseThrow();
-    if (given.has(Option.LEASE_FILE) || own.equals("none")) {
-      throw new Wrong("--only-with needs a pod that is labelled: no --lease-file, no --label none");
-    }
     String[] parts = label.split("=", -1);
     if (parts.length != 2 || parts[0].equals(own)) {
       throw new Wrong(

@@ -23,7 +23,8 @@ public record Json(Object value) {
   /** Who has set which field: most of an object's metadata, and of no use here. */
   private static final String BOOKKEEPING = "managedFields";
 
-  private static final Json NOTHING = new Json("");
+  /** What is not there. */
+  public static final Json NOTHING = new Json("");
 
   /** Reads the next value; nothing at the end of the input. */
   public static Json next(JsonParser parser) throws IOException {
@@ -103,7 +104,7 @@ public record Json(Object value) {
   }
 
   /**
-   * Writes maps, text and numbers.
+   * Writes maps, lists, text and numbers.
    *
    * @param object with values of these kinds
    */
@@ -115,15 +116,26 @@ public record Json(Object value) {
     return out.toByteArray();
   }
 
-  private static void write(JsonGenerator json, Map<?, ?> object) throws IOException {
+  private static void write(JsonGenerator json, Object value) throws IOException {
+    switch (value) {
+      case Map<?, ?> object -> writeObject(json, object);
+      case List<?> array -> {
+        json.writeStartArray();
+        for (Object each : array) {
+          write(json, each);
+        }
+        json.writeEndArray();
+      }
+      case Long number -> json.writeNumber(number);
+      default -> json.writeString(value.toString());
+    }
+  }
+
+  private static void writeObject(JsonGenerator json, Map<?, ?> object) throws IOException {
     json.writeStartObject();
     for (Map.Entry<?, ?> field : object.entrySet()) {
       json.writeFieldName(field.getKey().toString());
-      switch (field.getValue()) {
-        case Map<?, ?> inner -> write(json, inner);
-        case Long number -> json.writeNumber(number);
-        default -> json.writeString(field.getValue().toString());
-      }
+      write(json, field.getValue());
     }
     json.writeEndObject();
   }

@@ -51,4 +51,9 @@ public final class Log {
       say("that works again");
     }
   }
+
+  /** One to the same place, that remembers for itself what goes on failing. */
+  public Log another() {
+    return new Log(out, clock);
+  }
 }

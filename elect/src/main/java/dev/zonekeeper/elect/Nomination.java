@@ -16,10 +16,20 @@ public interface Nomination {
     return objection();
   }
 
+  /** Whether it is known that the holder of the lease, as that calls it, must not lead. */
+  default boolean excludes(String holder) {
+    return false;
+  }
+
   /** Who may lead by this and by the other. */
   default Nomination and(Nomination other) {
     Nomination first = this;
     return new Nomination() {
+      @Override
+      public boolean excludes(String holder) {
+        return first.excludes(holder) || other.excludes(holder);
+      }
+
       @Override
       public Optional<String> objection() {
         return first.objection().or(other::objection);

@@ -26,6 +26,10 @@ enum Option {
       "--only-with",
       "KEY=VALUE",
       "Lead only while the pod has this label: the other one that the Service selects by"),
+  UNREADY_FOR(
+      "--unready-for",
+      "SECONDS",
+      "Begin to lead only while the pod is ready, and stop when it was not for this long"),
   HTTP("--http", "[ADDRESS:]PORT", "Answer GET /readyz/leader: 200 where the leader is"),
   DIR(
       "--dir",

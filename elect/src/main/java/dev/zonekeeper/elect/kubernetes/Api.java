@@ -130,7 +130,7 @@ public final class Api implements AutoCloseable {
   /** An object, or nothing if there is none. */
   Optional<Json> get(String path) throws IOException {
     try {
-      return Optional.of(send("GET", path, "application/json", Optional.empty()));
+      return Optional.of(read(path));
     } catch (Refused refused) {
       if (refused.isNotFound()) {
         return Optional.empty();
@@ -139,8 +139,8 @@ public final class Api implements AutoCloseable {
     }
   }
 
-  /** What is in a collection. */
-  Json list(String path) throws IOException {
+  /** An object, or what is in a collection. */
+  Json read(String path) throws IOException {
     return send("GET", path, "application/json", Optional.empty());
   }
 
@@ -187,11 +187,17 @@ public final class Api implements AutoCloseable {
     send("PATCH", path, METADATA.formatted(""), Optional.of(patch));
   }
 
+  /** Changes an object's status; conditions of other types stay. */
+  void patchStatus(String path, Map<String, ?> status) throws IOException {
+    patchMetadata(path + "/status", Map.of("status", status));
+  }
+
   private Json send(String method, String path, String accept, Optional<Map<String, ?>> body)
       throws IOException {
     HttpRequest.Builder request = request(path).header("Accept", accept);
     if (body.isPresent()) {
-      String type = method.equals("PATCH") ? "merge-patch+json" : "json";
+      String merge = (body.get().containsKey("status") ? "strategic-" : "") + "merge-patch+json";
+      String type = method.equals("PATCH") ? merge : "json";
       request
           .header("Content-Type", "application/" + type)
           .method(method, BodyPublishers.ofByteArray(Json.write(body.get())));

@@ -64,11 +64,21 @@ public final class ByHand implements Nomination, AutoCloseable {
     }
   }
 
+  @Override
+  public boolean excludes(String holder) {
+    return watched.isKnown()
+        && watched.latest().filter(it -> holder.startsWith(chosen(it) + "_")).isEmpty();
+  }
+
+  private String chosen(Json object) {
+    return object.get("data").get(key).text().strip();
+  }
+
   private Optional<String> objection(Optional<Json> object) {
     if (object.isEmpty()) {
       return Optional.of("there is no configmap " + configMap + " to say who leads");
     }
-    String chosen = object.get().get("data").get(key).text().strip();
+    String chosen = chosen(object.get());
     if (chosen.equals(self)) {
       return Optional.empty();
     }

@@ -53,7 +53,11 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   private sealed interface Role {}
 
-  private record Leader(long term, BooleanSupplier still) implements Role {}
+  private record Leader(long term, BooleanSupplier still) implements Role {
+    String why() {
+      return "it leads, term " + term;
+    }
+  }
 
   private record Standby(String why) implements Role {}
 
@@ -63,7 +67,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private final String lease;
   private final String termKey;
   private final String label;
-  private final Optional<String> onlyWith;
+  private final OwnPod own;
   private final Timing timing;
   private final Log log;
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
@@ -82,7 +86,14 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private Optional<Long> backSince = Optional.of(System.nanoTime());
 
   private volatile Optional<String> objection = Optional.empty();
-  private volatile Optional<String> unselected = Optional.empty();
+
+  /**
+   * The last term that is over without a successor, and the last one whose label was taken for
+   * that.
+   */
+  private volatile long abandoned;
+
+  private long clearedUp;
   private volatile boolean closed;
 
   /**
@@ -91,7 +102,6 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
    * @param self the name of this pod
    * @param lease whose leader it is about
    * @param label the label's key; its values are {@code leader} and {@code standby}
-   * @param onlyWith {@code KEY=VALUE} of a label without which the pod must not lead
    */
   public PodRoles(
       Api api,
@@ -99,7 +109,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       String self,
       String lease,
       String label,
-      Optional<String> onlyWith,
+      OwnPod.Rules rules,
       Timing timing,
       Log log) {
     this.api = api;
@@ -108,7 +118,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     this.lease = lease;
     this.termKey = lease + TERM;
     this.label = label;
-    this.onlyWith = onlyWith;
+    this.own = new OwnPod(api, pods + "/" + self, lease, rules, log.another());
     this.timing = timing;
     this.log = log;
     this.thread = Thread.ofPlatform().daemon().name("pod-roles").start(this::run);
@@ -122,6 +132,11 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   @Override
   public void follows(String why) {
     wanted.add(new Standby(why));
+  }
+
+  @Override
+  public void abandoned(long term) {
+    abandoned = term;
   }
 
   private void run() {
@@ -152,14 +167,14 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** Says it, if that is not done; when to look again. */
   private Duration say(Role role) {
     try {
-      Json pod = api.metadata(pods + "/" + self);
+      Json whole = own.look();
+      Json pod = whole.get("metadata");
       if (uid.isEmpty()) {
         uid = Optional.of(pod.get("uid").text());
       }
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
-      lookAtLabels(pod);
       isLabelOurs |= isOurs(pod);
       objection = isLabelOurs ? Optional.empty() : foreignLabel(pod).map(this::inWords);
       if (objection.isPresent()) {
@@ -177,16 +192,22 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         return timing.retry();
       }
       switch (role) {
-        case Standby standby -> follow(pod, standby.why());
+        case Standby standby -> {
+          follow(pod, standby.why());
+          own.tell(whole, false, standby.why());
+          clearUp();
+        }
         case Leader leader -> {
           lead(pod, leader);
           backSince = Optional.empty();
+          own.tell(whole, true, leader.why());
+          takeFromOtherLeaders(leader.term(), self + " leads", leader.still());
         }
       }
       log.works();
       conflicts = 0;
       outages = 0;
-      return LOOK_AGAIN;
+      return own.wasUnready() ? timing.retry() : LOOK_AGAIN;
     } catch (Refused refused) {
       if (refused.isConflict()) {
         if (++conflicts >= TRIES) {
@@ -221,9 +242,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** What the pod has there for something else; empty too if that cannot be asked now. */
   public Optional<String> foreignLabel() {
     try {
-      Json pod = api.metadata(pods + "/" + self);
-      lookAtLabels(pod);
-      return foreignLabel(pod);
+      return foreignLabel(own.look().get("metadata"));
     } catch (IOException later) {
       return Optional.empty(); // each word looks again
     }
@@ -245,20 +264,21 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
    */
   @Override
   public Optional<String> objection() {
-    return objection.or(() -> unselected);
+    return objection.or(own::objection);
   }
 
-  /**
-   * A copy made by {@code kubectl debug}, or a pod taken out of its Service, would lead for nobody.
-   */
-  private void lookAtLabels(Json pod) {
-    unselected =
-        onlyWith
-            .filter(wanted -> {
-              String[] parts = wanted.split("=", 2);
-              return !parts[1].equals(pod.get("labels").get(parts[0]).text());
-            })
-            .map(wanted -> "its pod lacks the label " + wanted);
+  @Override
+  public Optional<String> objectionAfterAsking() {
+    return objection.or(own::objectionAfterAsking);
+  }
+
+  /** No next leader comes to take the label from one that is cut off. */
+  private void clearUp() throws IOException {
+    long term = abandoned;
+    if (term != clearedUp) {
+      takeFromOtherLeaders(term, "its lease has run out, and it is not named any more", () -> true);
+      clearedUp = term;
+    }
   }
 
   private void follow(Json pod, String why) throws IOException {
@@ -274,7 +294,6 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     String term = Long.toString(leader.term());
     if (LEADER.equals(pod.get("labels").get(label).text())
         && term.equals(pod.get("annotations").get(termKey).text())) {
-      takeFromOtherLeaders(leader);
       return;
     }
     if (!isFound(pod)) {
@@ -303,7 +322,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         tries == 1 || LEADER.equals(other.get("labels").get(label).text());
         tries++) {
       try {
-        takeFrom(other, Long.toString(leader.term()));
+        takeFrom(other, leader.term(), self + " leads");
         return;
       } catch (Refused refused) {
         if (!refused.isConflict() || tries == TRIES) {
@@ -327,7 +346,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         throw new IOException("somebody has changed the label of this pod just now");
       }
       try {
-        patch(now, LEADER, "it leads, term " + term, Optional.of(term));
+        patch(now, LEADER, leader.why(), Optional.of(term));
         return;
       } catch (Refused refused) {
         if (!refused.isConflict() || tries == TRIES) {
@@ -345,16 +364,17 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   /** Somebody may have labelled a pod whose own replica is not there to put that right. */
-  private void takeFromOtherLeaders(Leader leader) throws IOException {
+  private void takeFromOtherLeaders(long term, String why, BooleanSupplier still)
+      throws IOException {
     api.forEachMetadata(
         pods + "?labelSelector=" + label + "%3D" + LEADER,
         other -> {
           if (!isOurs(other)) {
             warnIfOfNoElection(other);
           } else if (!other.get("name").text().equals(self)
-              && other.get("annotations").get(termKey).number() <= leader.term()
-              && leader.still().getAsBoolean()) {
-            takeFrom(other, Long.toString(leader.term()));
+              && other.get("annotations").get(termKey).number() <= term
+              && still.getAsBoolean()) {
+            takeFrom(other, term, why);
           }
         });
   }
@@ -373,9 +393,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     return notes.has(termKey) || lease.equals(notes.get(LEASE).text()); // or of an earlier version
   }
 
-  private void takeFrom(Json other, String term) throws IOException {
+  private void takeFrom(Json other, long term, String why) throws IOException {
     try {
-      patch(other, STANDBY, self + " leads", Optional.of(term));
+      patch(other, STANDBY, why, Optional.of(Long.toString(term)));
     } catch (Refused refused) {
       if (!refused.isNotFound()) {
         throw refused;

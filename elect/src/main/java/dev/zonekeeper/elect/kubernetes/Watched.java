@@ -115,7 +115,7 @@ final class Watched implements Closeable {
   }
 
   private Json list() throws IOException {
-    return api.list(collection + "?" + selector);
+    return api.read(collection + "?" + selector);
   }
 
   private static Optional<Json> objectIn(Json list) {

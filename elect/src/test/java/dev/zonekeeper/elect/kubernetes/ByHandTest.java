@@ -101,7 +101,7 @@ class ByHandTest {
       its.getFirst().interrupt();
       assertThat(its.getFirst().join(TWO_LEASES)).isTrue();
 
-      assertThat(api.list("/configmaps?all").has("items")).isTrue();
+      assertThat(api.read("/configmaps?all").has("items")).isTrue();
     }
   }
 
