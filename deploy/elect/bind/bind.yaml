@@ -35,7 +35,7 @@ kind: ConfigMap
 metadata: {name: cold}
 data:
   named.conf: |
-    include "/etc/cold-key/update.key";
+    include "/etc/cold/update.key";
     options {
       pid-file none;
       session-keyfile none;
@@ -56,18 +56,55 @@ data:
     @ IN SOA ns hostmaster 1 3600 600 604800 300
     @ IN NS ns
     ns IN A 192.0.2.53
+  zones: |
+    set -euo pipefail
+    ulimit -c 0 # or each later term would copy it
+    volume=/var/lib/named
+    # By a program that tells an error from an empty folder.
+    look() {
+      all=$(ls $volume)
+      last=$(sed -En 's/^term-([0-9]+)$/\1/p' <<<"$all" | sort -n | tail -n 1)
+    }
+    # Copies the zones into this folder, and checks them. The file of a zone has its name. A new one begins with what you
+    # have put on the volume, or else into the ConfigMap.
+    fetch() {
+      [ -z "$last" ] || cp -R "$volume/term-$last/." .
+      find . -name '*.jnl' -empty -delete # named was killed as it made it
+      for zone in $(named-checkconf -l /etc/cold/named.conf | cut -d ' ' -f 1 | tr A-Z a-z | sed 's/[.]$//'); do
+        [[ ! -e $zone && ! -e $zone.jnl ]] || continue
+        if own=$(grep -Fx -e "$zone" -e "$zone.jnl" <<<"$all"); then
+          for file in $own; do cat "$volume/$file" >"$file"; done
+        elif [ -e "/etc/cold/$zone" ]; then
+          cat "/etc/cold/$zone" >"$zone"
+        fi
+      done
+      named-checkconf -zj /etc/cold/named.conf
+    }
+  try: |
+    # A pod keeps the files that it began with, and begins only if named runs with them: a mistake holds up the rollout,
+    # and the pods that are there go on.
+    . /mnt/wanted/zones
+    find /mnt/kept /mnt/trial -mindepth 1 -delete
+    cp /mnt/wanted/* /mnt/kept
+    cd /mnt/trial
+    look
+    fetch
+    named -g -c /etc/cold/named.conf 2>.log &
+    while kill -0 $! 2>/dev/null && ! grep -qs ' running$' .log; do sleep 0.2; done
+    kill -KILL $! 2>/dev/null || true
+    wait
+    cat .log
+    if ! grep -q ' running$' .log || grep -q 'not loaded due to errors' .log; then exit 1; fi
+    find . -mindepth 1 -delete
   start: |
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
-    set -euo pipefail
-    ulimit -c 0 # or each later term would copy it
-    cd /var/lib/named
+    . /etc/cold/zones
+    cd $volume
     new=new-$ZONEKEEPER_TERM
     rm -rf "$new"
     mkdir -p "$new/old"
-    # After a change, so that no cache answers; and by a program that tells an error from an empty folder.
-    all=$(ls)
-    last=$(sed -En 's/^term-([0-9]+)$/\1/p' <<<"$all" | sort -n | tail -n 1)
+    look # after a change, so that no cache answers
     if [ "$ZONEKEEPER_TERM" -le "${last:-0}" ]; then
       echo "the volume is that of term $last; if the Lease was made anew since, keep only term-$last, as term-0" >&2
       exit 1
@@ -77,38 +114,16 @@ data:
       if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old"; fi
     done
     rm -rf "$new/old"
-    if [ -n "$last" ]; then
-      rm -f "term-$last"/{tmp-*,*.jnw} # named was killed as it wrote the zone, or shortened the journal
-      cp -R "term-$last/." "$new"
-    fi
-    find "$new" -name '*.jnl' -empty -delete # named was killed as it made it
+    # named was killed as it wrote a zone, or shortened a journal.
+    [ -z "$last" ] || find "term-$last" \( -name 'tmp-??????????' ! -name '*.*' -o -name '*.jnw' \) -delete
     cd "$new"
-    # A zone that is new begins with the file that you have put on the volume, or else with that of the ConfigMap.
-    cp /etc/cold/named.conf wanted.conf
-    added=()
-    for file in $(named-checkconf -px wanted.conf | sed -En 's|^\s*file "([^/"]+)";|\1|p'); do
-      [[ ! -e $file && ! -e $file.jnl ]] || continue
-      added+=("$file" "$file.jnl")
-      if own=$(grep -Fx -e "$file" -e "$file.jnl" <<<"$all"); then
-        (cd .. && cp $own "$new")
-      elif [ -e "/etc/cold/$file" ]; then
-        cp "/etc/cold/$file" .
-      fi
-    done
-    if named-checkconf -zj wanted.conf; then
-      mv wanted.conf named.conf
-    else
-      echo "what the ConfigMap says is refused: this term goes on with the named.conf of the last one" >&2
-      rm -f wanted.conf "${added[@]}"
-      # With a zone that cannot be loaded this replica ends, and another one tries.
-      named-checkconf -zj named.conf
-    fi
-    sync ./* .
+    fetch # with a zone that cannot be loaded this replica ends, and another one tries
+    find . -exec sync {} +
     cd ..
     mv -T "$new" "term-$ZONEKEEPER_TERM"
     sync .
     cd "term-$ZONEKEEPER_TERM"
-    exec named -f -g -c named.conf
+    exec named -f -g -c /etc/cold/named.conf
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -125,6 +140,19 @@ spec:
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: cold}}}
+      initContainers:
+        - name: try
+          image: registry.example/zonekeeper:0.1.0
+          command: [bash, /mnt/wanted/try]
+          resources:
+            requests: {cpu: 10m, memory: 128Mi}
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/named, readOnly: true}
+            - {name: config, mountPath: /etc/cold, readOnly: true}
+            - {name: config, mountPath: /mnt/kept}
+            - {name: wanted, mountPath: /mnt/wanted}
+            - {name: trial, mountPath: /mnt/trial}
       containers:
         - name: named
           image: registry.example/zonekeeper:0.1.0
@@ -139,12 +167,13 @@ spec:
           volumeMounts:
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
             - {name: data, mountPath: /var/lib/named}
-            - {name: config, mountPath: /etc/cold}
-            - {name: key, mountPath: /etc/cold-key}
+            - {name: config, mountPath: /etc/cold, readOnly: true}
       volumes:
         - {name: data, persistentVolumeClaim: {claimName: cold}}
-        - {name: config, configMap: {name: cold}}
-        - {name: key, secret: {secretName: cold-key}}
+        - {name: config, emptyDir: {medium: Memory}}
+        - {name: trial, emptyDir: {}}
+        - name: wanted
+          projected: {defaultMode: 0440, sources: [configMap: {name: cold}, secret: {name: cold-key}]}
         # What a pod's service account has, for the container that needs it and no other.
         - name: account
           projected:

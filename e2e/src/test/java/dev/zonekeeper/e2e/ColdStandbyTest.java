@@ -18,6 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the leaders of deploy/elect/bind/bind.yaml do to their volume, with terms given by hand. */
 final class ColdStandbyTest {
@@ -132,47 +134,70 @@ final class ColdStandbyTest {
   }
 
   @Test
-  void a_second_zone_comes_with_the_next_term_and_a_mistake_in_it_stops_nothing()
-      throws IOException {
-    int port = FreePorts.block(1);
-    new Leader(1, port).serving().close();
-    files.put(
-        "named.conf",
-        files.get("named.conf").asText() + "zone example.org { type primary; file \"org\"; };");
-    files.put("org", "a mistake");
-    try (Leader next = new Leader(2, port).serving()) {
-      next.add("first.example.com A " + ADDRESS).expect(0);
+  void a_second_zone_comes_with_the_next_term_and_keeps_its_updates() throws IOException {
+    new Leader(1).serving().close();
+    configure(
+        "zone tmp-ab.example { type primary; file \"tmp-ab.example\"; allow-update { key update; }; };");
+    files.set("tmp-ab.example", files.get("example.com"));
+    trial().expect(0);
+
+    try (Leader next = new Leader(2).serving()) {
+      next.add("tmp-ab.example", "a.tmp-ab.example A " + ADDRESS).expect(0);
     }
 
-    files.set("org", files.get("example.com"));
-
     try (Leader last = new Leader(3).serving()) {
-      assertThat(Answers.at(last.address, "ns.example.org", "A")).containsExactly("192.0.2.53");
-      assertThat(Answers.at(last.address, "first.example.com", "A")).containsExactly(ADDRESS);
+      assertThat(Answers.at(last.address, "a.tmp-ab.example", "A")).containsExactly(ADDRESS);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a mistake",
+        "zone example.org { type primary; file \"example.org\"; };",
+        "logging { channel it { file \"/no/where\"; }; };"
+      })
+  void no_pod_begins_with_what_named_would_not_start_with(String lines) throws IOException {
+    configure(lines);
+
+    trial().expect(1);
+  }
+
+  private void configure(String more) {
+    files.put("named.conf", files.get("named.conf").asText() + more);
+  }
+
+  private Program.Outcome trial() throws IOException {
+    Path pod = Files.createTempDirectory(folder, "pod");
+    Files.createDirectory(pod.resolve("trial"));
+    mount(pod.resolve("wanted"), Files.createDirectory(pod.resolve("kept")), FreePorts.block(1));
+    return Program.of("bash", pod.resolve("wanted/try").toString()).run();
+  }
+
+  /** Writes the files of the ConfigMap, with the folders and the port of this test. */
+  private void mount(Path at, Path etc, int port) throws IOException {
+    Files.createDirectory(at);
+    for (Map.Entry<String, JsonNode> file : files.properties()) {
+      Files.writeString(
+          at.resolve(file.getKey()),
+          file.getValue()
+              .asText()
+              .replace("10053", "" + port)
+              .replace("/mnt", at.getParent().toString())
+              .replace("/etc/cold/update.key", key.toString())
+              .replace("/etc/cold", etc.toString())
+              .replace("/var/lib/named", volume.toString()));
     }
   }
 
   private final class Leader implements AutoCloseable {
-    private final InetSocketAddress address;
+    private final InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.block(1));
     private final Daemon start;
 
     Leader(int term) throws IOException {
-      this(term, FreePorts.block(1));
-    }
-
-    Leader(int term, int port) throws IOException {
-      address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-      Path etc = Files.createDirectory(folder.resolve("etc-" + term));
-      for (Map.Entry<String, JsonNode> file : files.properties()) {
-        Files.writeString(
-            etc.resolve(file.getKey()),
-            file.getValue()
-                .asText()
-                .replace("10053", "" + address.getPort())
-                .replace("/etc/cold-key/update.key", key.toString())
-                .replace("/etc/cold", etc.toString())
-                .replace("/var/lib/named", volume.toString()));
-      }
+      Path etc = folder.resolve("etc-" + term);
+      mount(etc, etc, address.getPort());
       start =
           Daemon.start(
               etc,
@@ -192,9 +217,13 @@ final class ColdStandbyTest {
     }
 
     Program.Outcome add(String record) {
+      return add("example.com", record);
+    }
+
+    Program.Outcome add(String zone, String record) {
       String script =
-          "server 127.0.0.1 %d\nzone example.com\nttl 60\nupdate add %s\nsend\n"
-              .formatted(address.getPort(), record);
+          "server 127.0.0.1 %d\nzone %s\nttl 60\nupdate add %s\nsend\n"
+              .formatted(address.getPort(), zone, record);
       return Program.of("nsupdate", "-k", key.toString()).reading(script).run();
     }
 
