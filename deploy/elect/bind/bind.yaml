@@ -139,7 +139,8 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 10053, runAsGroup: 10053, fsGroup: 10053, fsGroupChangePolicy: OnRootMismatch}
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
-        - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: cold}}}
+        - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: cold}},
+           matchLabelKeys: [pod-template-hash]}
       initContainers:
         - name: try
           image: registry.example/zonekeeper:0.1.0

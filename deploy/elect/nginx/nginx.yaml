@@ -58,7 +58,8 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 10053, runAsGroup: 10053}
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
-        - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: web}}}
+        - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: web}},
+           matchLabelKeys: [pod-template-hash]}
       containers:
         - name: nginx
           image: nginx:1.29

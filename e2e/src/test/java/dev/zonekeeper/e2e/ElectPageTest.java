@@ -188,6 +188,14 @@ final class ElectPageTest {
                 .run()
                 .out()
                 .contains("192.0.2.1"));
+
+    kubectl("patch", "configmap", "cold", "-p", "{\"data\": {\"named.conf\": \"a mistake\"}}");
+    kubectl("rollout", "restart", "deployment", "cold");
+
+    await()
+        .atMost(SOON)
+        .until(() -> kubectl("get", "pod", "-l", "app=cold").matches("(?s).*Init:(Error|Crash).*"));
+    Program.of("nsupdate", "-k", key.toString()).reading(update).run().expect(0);
   }
 
   /** What a storage class for shared volumes does on a cluster that has one. */

@@ -240,8 +240,10 @@ class ElectWithApiTest {
 
     Replica.signal(first.java(), "STOP");
     pods.choose("web-7");
+    pods.deleteLease();
 
     awaitRoles("standby", "standby");
+    await().atMost(SOON).until(() -> pods.conditions("web-0").toString().contains("leads False"));
     assertThat(pods.conditions("web-1"))
         .containsExactlyInAnyOrder(
             "Ready True null",

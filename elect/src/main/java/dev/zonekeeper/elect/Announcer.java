@@ -1,6 +1,7 @@
 package dev.zonekeeper.elect;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Tells others who leads. All methods return at once. */
 public interface Announcer {
@@ -25,6 +26,10 @@ public interface Announcer {
   /** This replica does not lead. */
   void follows(String why);
 
-  /** The lease of this term has run out, and its holder may not take it again. */
-  default void abandoned(long term) {}
+  /**
+   * The lease has run out, and this replica may not take it. Said again while that lasts.
+   *
+   * @param isExcluded whether the replica of that name may not either
+   */
+  default void nobodyLeads(long lastTerm, Predicate<String> isExcluded) {}
 }

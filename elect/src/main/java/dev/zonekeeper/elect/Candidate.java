@@ -136,9 +136,8 @@ public final class Candidate {
                     .filter(silent -> !around.hands().answer()));
     Duration left = seen.get().at().plus(seen.get().respected()).minus(around.uptime().now());
     if (objection.isPresent()) {
-      Lease lease = now.get().lease();
-      if (!left.isPositive() && lease.holder().filter(around.nomination()::excludes).isPresent()) {
-        around.announcer().abandoned(lease.epoch());
+      if (!left.isPositive()) {
+        around.announcer().nobodyLeads(highestTerm, around.nomination()::excludes);
       }
       standBy(objection.get());
       return new Pause(timing.retry());

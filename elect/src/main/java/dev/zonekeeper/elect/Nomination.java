@@ -16,8 +16,8 @@ public interface Nomination {
     return objection();
   }
 
-  /** Whether it is known that the holder of the lease, as that calls it, must not lead. */
-  default boolean excludes(String holder) {
+  /** Whether it is known that the replica of that name must not lead. */
+  default boolean excludes(String name) {
     return false;
   }
 
@@ -26,8 +26,8 @@ public interface Nomination {
     Nomination first = this;
     return new Nomination() {
       @Override
-      public boolean excludes(String holder) {
-        return first.excludes(holder) || other.excludes(holder);
+      public boolean excludes(String name) {
+        return first.excludes(name) || other.excludes(name);
       }
 
       @Override

@@ -65,9 +65,8 @@ public final class ByHand implements Nomination, AutoCloseable {
   }
 
   @Override
-  public boolean excludes(String holder) {
-    return watched.isKnown()
-        && watched.latest().filter(it -> holder.startsWith(chosen(it) + "_")).isEmpty();
+  public boolean excludes(String name) {
+    return watched.isKnown() && watched.latest().filter(it -> chosen(it).equals(name)).isEmpty();
   }
 
   private String chosen(Json object) {

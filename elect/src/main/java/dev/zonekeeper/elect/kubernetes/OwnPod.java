@@ -112,13 +112,20 @@ public final class OwnPod implements Nomination {
 
   /** Puts it into the status, if that shall say it. It is for people: a failure stops nothing. */
   void tell(Json pod, boolean isLeader, String why) {
-    if (!rules.hasCondition() || condition(pod, leads).get("message").text().equals(why)) {
+    if (!condition(pod, leads).get("message").text().equals(why)) {
+      tellFor(path, isLeader, why);
+    }
+  }
+
+  /** The same for the pod at that path, whose replica may be cut off. */
+  void tellFor(String pod, boolean isLeader, String why) {
+    if (!rules.hasCondition()) {
       return;
     }
     Map<String, String> condition =
         Map.of("type", leads, "status", isLeader ? "True" : "False", "message", why);
     try {
-      api.patchStatus(path, Map.of("conditions", List.of(condition)));
+      api.patchStatus(pod, Map.of("conditions", List.of(condition)));
       log.works();
     } catch (IOException e) {
       log.fails("the status of the pod does not say who leads: " + e.getMessage());

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * A label on the pods that says who leads, for a Service to select by. Never do two pods have it:
@@ -61,6 +63,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   private record Standby(String why) implements Role {}
 
+  private record Vacancy(long lastTerm, Predicate<String> isExcluded) {}
+
   private final Api api;
   private final String pods;
   private final String self;
@@ -87,13 +91,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   private volatile Optional<String> objection = Optional.empty();
 
-  /**
-   * The last term that is over without a successor, and the last one whose label was taken for
-   * that.
-   */
-  private volatile long abandoned;
-
-  private long clearedUp;
+  private final AtomicReference<Vacancy> vacancy = new AtomicReference<>();
   private volatile boolean closed;
 
   /**
@@ -135,8 +133,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   @Override
-  public void abandoned(long term) {
-    abandoned = term;
+  public void nobodyLeads(long lastTerm, Predicate<String> isExcluded) {
+    vacancy.set(new Vacancy(lastTerm, isExcluded));
   }
 
   private void run() {
@@ -201,7 +199,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
           lead(pod, leader);
           backSince = Optional.empty();
           own.tell(whole, true, leader.why());
-          takeFromOtherLeaders(leader.term(), self + " leads", leader.still());
+          takeFromOtherLeaders(leader.term(), self + " leads", _ -> leader.still().getAsBoolean());
         }
       }
       log.works();
@@ -274,10 +272,10 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   /** No next leader comes to take the label from one that is cut off. */
   private void clearUp() throws IOException {
-    long term = abandoned;
-    if (term != clearedUp) {
-      takeFromOtherLeaders(term, "its lease has run out, and it is not named any more", () -> true);
-      clearedUp = term;
+    Vacancy now = vacancy.getAndSet(null);
+    if (now != null) {
+      takeFromOtherLeaders(
+          now.lastTerm(), "its lease has run out, and it is not named any more", now.isExcluded());
     }
   }
 
@@ -364,7 +362,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   /** Somebody may have labelled a pod whose own replica is not there to put that right. */
-  private void takeFromOtherLeaders(long term, String why, BooleanSupplier still)
+  private void takeFromOtherLeaders(long term, String why, Predicate<String> which)
       throws IOException {
     api.forEachMetadata(
         pods + "?labelSelector=" + label + "%3D" + LEADER,
@@ -373,7 +371,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             warnIfOfNoElection(other);
           } else if (!other.get("name").text().equals(self)
               && other.get("annotations").get(termKey).number() <= term
-              && still.getAsBoolean()) {
+              && which.test(other.get("name").text())) {
             takeFrom(other, term, why);
           }
         });
@@ -396,6 +394,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private void takeFrom(Json other, long term, String why) throws IOException {
     try {
       patch(other, STANDBY, why, Optional.of(Long.toString(term)));
+      if (LEADER.equals(other.get("labels").get(label).text())) {
+        own.tellFor(pods + "/" + other.get("name").text(), false, why);
+      }
     } catch (Refused refused) {
       if (!refused.isNotFound()) {
         throw refused;
