@@ -148,9 +148,16 @@ final class OtherMembers {
     });
   }
 
-  /** Asks all what they are, while there is no lease. */
+  /**
+   * Asks all what they are, while there is no lease. One that runs as a secondary keeps no copy of
+   * it: its answer would pass for the word that there was no newer one.
+   */
   void askClaims() {
-    askAll(facts -> election.post(new Event.Claimed(facts.claim())));
+    askAll(facts -> {
+      if (!facts.isOfSecondary()) {
+        election.post(new Event.Claimed(facts.claim()));
+      }
+    });
   }
 
   /** Whoever asks says whether it hears the leader itself: that is an answer, too. */

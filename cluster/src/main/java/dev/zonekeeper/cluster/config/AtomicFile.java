@@ -10,8 +10,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A file that is replaced as a whole: a reader sees the old content or the new, also after a crash.
@@ -49,8 +52,19 @@ public final class AtomicFile {
 
     private Replacement(Path file) throws IOException {
       this.file = file.toAbsolutePath();
-      this.temporary =
-          Files.createTempFile(this.file.getParent(), "." + file.getFileName() + ".", ".tmp");
+      this.temporary = Files.createTempFile(this.file.getParent(), prefix(file), ".tmp");
+    }
+
+    private static String prefix(Path file) {
+      return "." + file.getFileName() + ".";
+    }
+
+    /** The files of those that are begun, by whatever process. One whose file is deleted fails. */
+    static List<Path> underWay(Path file) throws IOException {
+      try (Stream<Path> all = Files.list(file.toAbsolutePath().getParent())) {
+        Pattern name = Pattern.compile(Pattern.quote(prefix(file)) + "[0-9]+[.]tmp");
+        return all.filter(one -> name.matcher(one.getFileName().toString()).matches()).toList();
+      }
     }
 
     /** Writes it beside the file; see {@link AtomicFile#write}. */

@@ -397,7 +397,7 @@ public record ClusterFile(
     return fields.objects("grants", grant -> new Grant(grant.domain("zone"), grant.text("rule")));
   }
 
-  void replace(Path file) throws IOException {
+  private void replace(Path file) throws IOException {
     AtomicFile.write(file, toBytes(file), "rw-r--r--");
   }
 

@@ -2,8 +2,10 @@ package dev.zonekeeper.cluster.config;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,7 +57,7 @@ public final class ClusterWatch implements ClusterSource {
   public static ClusterFile edit(Path file, ClusterFile.Edit edit)
       throws IOException, ConfigException {
     ClusterFile next = ClusterFile.edit(file, edit);
-    next.replace(copy(file));
+    load(file);
     return next;
   }
 
@@ -68,11 +70,30 @@ public final class ClusterWatch implements ClusterSource {
     byte[] content = Files.readAllBytes(file);
     ClusterFile good = ClusterFile.of(file, content);
     try {
-      AtomicFile.write(copy(file), content, "rw-r--r--");
+      keep(file, content);
     } catch (IOException e) {
       LOG.warn("the cluster file is used, but cannot be kept for the next start: {}", e.toString());
     }
     return good;
+  }
+
+  /**
+   * All agents write the copy, and one may stand still in the middle of that. A lock would hold up
+   * the others: so they take from it what it was about to put in place.
+   */
+  private static void keep(Path file, byte[] content) throws IOException {
+    List<Path> earlier = AtomicFile.Replacement.underWay(copy(file));
+    try (var replacement = AtomicFile.Replacement.of(copy(file), content, "rw-r--r--")) {
+      if (Arrays.equals(content, Files.readAllBytes(file))) {
+        for (Path overtaken : earlier) {
+          Files.deleteIfExists(overtaken);
+        }
+        replacement.takePlace();
+        replacement.makeDurable();
+      }
+    } catch (NoSuchFileException overtaken) {
+      LOG.debug("somebody else keeps the cluster file", overtaken);
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -71,6 +72,20 @@ class ClusterWatchTest {
     Files.writeString(file, "{");
 
     assertThat(new ClusterWatch(file, OFTEN).current()).isEqualTo(cluster("two"));
+  }
+
+  @Test
+  void anAgentThatStoodStillDoesNotBringAnOlderOneBack() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    try (var late =
+        AtomicFile.Replacement.of(
+            folder.resolve("cluster.json.last-good"), Files.readAllBytes(file), "rw-r--r--")) {
+      ClusterWatch.edit(file, _ -> cluster("two"));
+
+      assertThatThrownBy(late::takePlace).isInstanceOf(NoSuchFileException.class);
+    }
+    assertThat(ClusterWatch.lastGood(file)).contains(cluster("two"));
   }
 
   private static void follow(ClusterWatch watch, BlockingQueue<ClusterFile> heard) {

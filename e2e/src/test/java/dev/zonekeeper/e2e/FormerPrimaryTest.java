@@ -1,0 +1,49 @@
+package dev.zonekeeper.e2e;
+
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.lease.FileLeaseStore;
+import dev.zonekeeper.e2e.LocalCluster.Signal;
+import dev.zonekeeper.e2e.LocalCluster.What;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A primary member that was made a secondary keeps no lease any more. */
+final class FormerPrimaryTest {
+  @Test
+  void it_does_not_vouch_for_one_that_was_away_when_the_lease_is_gone() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      cluster.kill("primary-0", What.BOTH, Signal.KILL);
+      cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
+      cluster.zonekeeper("member add").expect(0);
+      LocalCluster.edit(
+          cluster.dir().resolve("cluster.json"),
+          json -> ((ObjectNode) json.at("/members/1")).put("kind", "secondary"));
+      await()
+          .atMost(LocalCluster.START)
+          .until(() ->
+              FileLeaseStore.read(cluster.leaseFile())
+                  .orElseThrow()
+                  .lease()
+                  .primaries()
+                  .equals(Set.of("primary-0", "primary-2")));
+      cluster.down();
+      Files.delete(cluster.leaseFile());
+
+      cluster.start("primary-1");
+      cluster.start("primary-0");
+
+      await("no lease of the stale member's")
+          .during(Duration.ofSeconds(10))
+          .atMost(LocalCluster.HEALING)
+          .until(() -> !Files.exists(cluster.leaseFile()));
+      cluster.start("primary-2");
+      cluster.awaitStatus("who has all leads", s -> "primary-2".equals(s.leader()));
+    }
+  }
+}
