@@ -68,6 +68,11 @@ public final class Candidate {
   /** The lease was its own by an attempt without an answer, and the next one got none either. */
   private boolean getsNoAnswers;
 
+  private boolean couldNotRead;
+
+  /** Until when the holder may come back after an outage: once for each state of the lease. */
+  private Optional<Duration> headStartEnds = Optional.empty();
+
   private volatile Optional<Term> term = Optional.empty();
   private volatile String why = "it has not seen the lease yet";
 
@@ -115,6 +120,7 @@ public final class Candidate {
     try {
       now = around.store().read();
     } catch (IOException e) {
+      couldNotRead = true;
       return cannot("the lease cannot be read: " + Log.why(e));
     }
     if (now.isEmpty()) {
@@ -134,7 +140,7 @@ public final class Candidate {
             .or(() ->
                 Optional.of("what runs the program does not answer")
                     .filter(silent -> !around.hands().answer()));
-    Duration left = seen.get().at().plus(seen.get().respected()).minus(around.uptime().now());
+    Duration left = freeAt(seen.get()).minus(around.uptime().now());
     if (objection.isPresent()) {
       if (!left.isPositive()) {
         around.announcer().nobodyLeads(highestTerm, around.nomination()::excludes);
@@ -152,6 +158,19 @@ public final class Candidate {
       return new Pause(timing.retry());
     }
     return take(now.get());
+  }
+
+  /**
+   * After an outage the holder may take the lease first. A Service still leads to that one, and
+   * Kubernetes' controllers need up to a minute before they change it.
+   */
+  private Duration freeAt(Seen last) {
+    if (couldNotRead && headStartEnds.isEmpty() && last.respected().isPositive()) {
+      headStartEnds = Optional.of(around.uptime().now().plus(timing.headStart()));
+    }
+    couldNotRead = false;
+    Duration runsOut = last.at().plus(last.respected());
+    return headStartEnds.filter(end -> end.compareTo(runsOut) > 0).orElse(runsOut);
   }
 
   private String whyItWaits(Lease lease) {
@@ -229,6 +248,7 @@ public final class Candidate {
         respected = atLeastAsBefore(respected);
       }
       seen = Optional.of(new Seen(now, around.uptime().now(), respected));
+      headStartEnds = Optional.empty();
       highestTerm = Math.max(highestTerm, now.lease().epoch());
     }
   }
@@ -243,7 +263,7 @@ public final class Candidate {
     boolean asWritten = lease.duration().compareTo(timing.lease()) > 0 || isTakenAgain(lease);
     Duration whole = asWritten ? lease.duration() : timing.lease();
     // To others each of its attempts is a sign of life. They need the time to wait that out first.
-    return getsNoAnswers ? whole.plus(timing.retry().multipliedBy(2)) : whole;
+    return getsNoAnswers ? whole.plus(timing.headStart()) : whole;
   }
 
   /**

@@ -49,6 +49,11 @@ public record Timing(Duration lease, Duration renewDeadline, Duration retry) {
     return lease.minus(reserve.compareTo(LEAST_RESERVE) < 0 ? LEAST_RESERVE : reserve);
   }
 
+  /** The time in which each replica that reaches the lease has looked at it, and acted. */
+  public Duration headStart() {
+    return retry.multipliedBy(2);
+  }
+
   static String seconds(Duration time) {
     long tenths = (time.toMillis() + 50) / 100;
     return tenths % 10 == 0 ? tenths / 10 + " s" : tenths / 10 + "." + tenths % 10 + " s";

@@ -202,4 +202,33 @@ class CandidateTest {
 
     assertThat(world.running()).isEmpty();
   }
+
+  @Test
+  void after_an_outage_the_one_that_led_leads_again() {
+    for (int seed = 0; seed < SEEDS / 10; seed++) {
+      World world = new World(seed, 3);
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+      World.Replica leader = world.running().getFirst();
+
+      world.outage(Duration.ofSeconds(30));
+      world.run(Duration.ZERO, Duration.ofSeconds(10));
+
+      assertThat(world.running()).as("seed " + seed).containsExactly(leader);
+    }
+  }
+
+  @Test
+  void outages_that_come_again_and_again_do_not_keep_the_lease_for_one_that_is_gone() {
+    World world = new World(1, 2);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+    long term = world.term();
+    world.cutOffTheLeader();
+
+    for (int i = 0; i < 6; i++) {
+      world.outage(Duration.ofSeconds(3));
+      world.run(Duration.ZERO, Duration.ofSeconds(3));
+    }
+
+    assertThat(world.term()).isGreaterThan(term);
+  }
 }

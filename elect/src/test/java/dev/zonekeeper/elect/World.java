@@ -26,6 +26,7 @@ final class World {
   private long version;
   private Optional<Lease> lease = Optional.empty();
   private boolean storeAway;
+  private boolean storeDown;
   private boolean peaceful;
   private boolean nextTakerIsDeaf;
   private Optional<String> unheardObjection = Optional.empty();
@@ -89,6 +90,13 @@ final class World {
   /** The same for all, or for none. */
   void cutOffAll(boolean are) {
     replicas.forEach(one -> one.cutOff = are);
+  }
+
+  /** Nobody can read or write the lease for so long. */
+  void outage(Duration time) {
+    storeDown = true;
+    run(Duration.ZERO, time);
+    storeDown = false;
   }
 
   /** What the lease calls the first replica. */
@@ -294,7 +302,10 @@ final class World {
     // The lease, as this one reaches it.
 
     @Override
-    public Optional<Versioned> read() {
+    public Optional<Versioned> read() throws IOException {
+      if (storeDown) {
+        throw new IOException("connection refused");
+      }
       return lease.map(l -> new Versioned(l, Long.toString(version)));
     }
 

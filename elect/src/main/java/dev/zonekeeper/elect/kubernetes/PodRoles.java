@@ -233,7 +233,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         && isOurs(pod)
         && LEADER.equals(pod.get("labels").get(label).text())
         && backSince
-            .filter(since -> System.nanoTime() - since < timing.lease().toNanos())
+            .filter(since ->
+                System.nanoTime() - since < timing.lease().plus(timing.headStart()).toNanos())
             .isPresent();
   }
 
