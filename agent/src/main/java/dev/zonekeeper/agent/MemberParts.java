@@ -20,6 +20,7 @@ import dev.zonekeeper.cluster.config.ConfigWatch;
 import dev.zonekeeper.cluster.config.MemberSettings;
 import dev.zonekeeper.cluster.config.Timing;
 import dev.zonekeeper.cluster.lease.LeaseStore;
+import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.Moment;
 import dev.zonekeeper.core.Settings;
@@ -125,13 +126,15 @@ final class MemberParts implements AutoCloseable {
    * confirms may count: it is another incarnation than the primary that it was.
    */
   private boolean isStillNeeded() throws IOException {
-    if (home.memory().lease().isEmpty()) {
+    Optional<Lease> kept = home.memory().lease();
+    if (kept.isEmpty()) {
       return false;
     }
     boolean isInSync =
         surroundings
             .lease()
             .read()
+            .filter(now -> !now.lease().isOlderThan(kept.get()))
             .map(now -> now.lease().isInSync(home.id()))
             .orElse(home.wasInSync());
     if (!isInSync) {

@@ -101,7 +101,7 @@ final class PrimaryMember
     this.condition = new OwnCondition(parts, named, election::post);
     this.others = new OtherMembers(parts, election, this::facts, desk::responding);
     this.dataCheck = new DataCheck(parts, election, follow, named, zones, others);
-    this.stocktaking = new Stocktaking(parts, election, named, condition, this::startAnew);
+    this.stocktaking = new Stocktaking(parts, election, named, zones, condition, this::startAnew);
   }
 
   /**

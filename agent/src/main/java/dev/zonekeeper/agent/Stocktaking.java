@@ -2,6 +2,8 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.elect.ElectionLoop;
 import dev.zonekeeper.agent.home.Inventory;
+import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.Event;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +41,7 @@ final class Stocktaking {
   private final MemberParts parts;
   private final ElectionLoop election;
   private final NamedKeeper named;
+  private final MemberZones zones;
   private final OwnCondition condition;
   private final Predicate<String> startAnew;
   private final Path file;
@@ -55,12 +59,14 @@ final class Stocktaking {
       MemberParts parts,
       ElectionLoop election,
       NamedKeeper named,
+      MemberZones zones,
       OwnCondition condition,
       Predicate<String> startAnew)
       throws IOException {
     this.parts = parts;
     this.election = election;
     this.named = named;
+    this.zones = zones;
     this.condition = condition;
     this.startAnew = startAnew;
     this.file = parts.settings().data().resolve("inventory.json");
@@ -140,7 +146,7 @@ final class Stocktaking {
   /** Takes one, if a zone has changed. Not before the check, whose evidence the last one is. */
   synchronized void take() throws InterruptedException {
     try {
-      Map<String, ZoneSerial> serials = new HashMap<>(parts.files().serials());
+      Map<String, ZoneSerial> serials = serialsOfServed();
       for (Name zone : zonesOf(last.older(serials))) {
         ZoneSerial had = last.serials().get(fileOf(zone));
         if (!hasGoneBack(zone, had)) {
@@ -155,6 +161,15 @@ final class Stocktaking {
     } catch (IOException e) {
       LOG.debug("no inventory is taken now", e);
     }
+  }
+
+  /** A new zone has the serial of its seed at first, which its own may be any distance from. */
+  private Map<String, ZoneSerial> serialsOfServed() throws IOException {
+    Set<String> served = new HashSet<>(Set.of(fileOf(ZoneSpec.CATALOG)));
+    zones.shown().in(Stage.SERVED).names().forEach(zone -> served.add(fileOf(zone)));
+    Map<String, ZoneSerial> serials = new HashMap<>(parts.files().serials());
+    serials.keySet().retainAll(served);
+    return serials;
   }
 
   /** named does by a full transfer. Else its files were changed behind its back. */

@@ -53,7 +53,12 @@ public record Founders(Set<String> disks) {
     return !disks.isEmpty()
         && !its.disks.isEmpty()
         && !disks.contains(incarnation)
-        && Collections.disjoint(disks, its.disks);
+        && !overlap(its);
+  }
+
+  /** Whether both are known to be of one cluster. */
+  boolean overlap(Founders others) {
+    return !Collections.disjoint(disks, others.disks);
   }
 
   /** With commas between them. */

@@ -127,7 +127,8 @@ public record Lease(
     return new Edition(epoch, revision);
   }
 
-  boolean isOlderThan(Lease other) {
+  /** Whether this is an earlier state than the other, by epoch and then by revision. */
+  public boolean isOlderThan(Lease other) {
     return edition().isOlderThan(other.edition());
   }
 

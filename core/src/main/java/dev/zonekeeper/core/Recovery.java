@@ -46,7 +46,7 @@ sealed interface Recovery {
     Map<String, Claim> claims = claims(s, now);
     claims.put(s.self.name(), s.claim());
     Optional<Lease> newest = newest(claims.values());
-    Set<String> toBeHeard = toBeHeard(newest, claims.values());
+    Set<String> toBeHeard = toBeHeard(s.self, newest, claims.values());
     Set<String> missing = new TreeSet<>(toBeHeard);
     // The store's may be no older state of that one, but the lease of a cluster that runs.
     s.outdated
@@ -138,13 +138,19 @@ sealed interface Recovery {
     return claims;
   }
 
-  private static Set<String> toBeHeard(Optional<Lease> newest, Collection<Claim> claims) {
+  private static Set<String> toBeHeard(
+      MemberId self, Optional<Lease> newest, Collection<Claim> claims) {
     Set<String> names = new TreeSet<>(newest.map(Lease::primaries).orElse(Set.of()));
     boolean areKnown = !names.isEmpty();
     claims.stream()
-        .filter(claim -> !areKnown || claim.lastLease().isEmpty())
+        .filter(claim -> !areKnown || hasFileThatCounts(claim, self))
         .forEach(claim -> names.addAll(claim.wantedPrimaries()));
     return names;
+  }
+
+  /** Its own counts unless it leads: the lead may have been forced on one that no copy names. */
+  private static boolean hasFileThatCounts(Claim claim, MemberId self) {
+    return claim.lastLease().isEmpty() || (claim.id().equals(self) && !claim.leading());
   }
 
   private static Optional<Lease> newest(Collection<Claim> claims) {
@@ -229,6 +235,7 @@ sealed interface Recovery {
   private static boolean isOfAnotherCluster(Claim claim, Lease newest) {
     return claim
         .lastLease()
+        .filter(own -> !own.founders().overlap(newest.founders()))
         .filter(own -> own.isInSync(claim.id()) && knowsNoDiskOf(newest, own))
         .isPresent();
   }

@@ -392,6 +392,22 @@ class DeletedLeaseTest {
   }
 
   @Test
+  void oneThatWasAwayWhileAllOtherDisksWereReplacedIsKnownByItsFounders() {
+    Founders founders = Founders.parse("0");
+    Lease old = lease(2).inSync(OLD_A, OLD_C).build().withFounders(founders);
+    Lease last = lease(7).inSync(A, B).build().withFounders(founders);
+    Play b = says(says(withoutLease(B, last, 10), claim(A, last, 9)), claim(OLD_C, old, 1));
+    assertThat(b.role()).isEqualTo(new Role.Contending(false));
+  }
+
+  @Test
+  void aMemberThatOnlyTheFileNamesIsHeardForItMayHaveBeenForcedToLead() {
+    Play a = withoutLease(A, lease(7).inSync(A).primaries("a").build(), 10);
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.standing().why()).contains("waits for an answer of b, c");
+  }
+
+  @Test
   void dataWithoutAnyCopyOfALeaseNeedsAPersonToo() {
     Play b = says(says(withoutLease(B, null, 10), freshClaim(A)), freshClaim(C));
     assertThat(b.role()).isEqualTo(new Role.Following());

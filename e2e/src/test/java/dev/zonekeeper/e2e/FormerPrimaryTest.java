@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.lease.FileLeaseStore;
+import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
@@ -21,17 +22,10 @@ final class FormerPrimaryTest {
       cluster.kill("primary-0", What.BOTH, Signal.KILL);
       cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
       cluster.zonekeeper("member add").expect(0);
-      LocalCluster.edit(
-          cluster.dir().resolve("cluster.json"),
-          json -> ((ObjectNode) json.at("/members/1")).put("kind", "secondary"));
+      makeSecondary(cluster);
       await()
           .atMost(LocalCluster.START)
-          .until(() ->
-              FileLeaseStore.read(cluster.leaseFile())
-                  .orElseThrow()
-                  .lease()
-                  .primaries()
-                  .equals(Set.of("primary-0", "primary-2")));
+          .until(() -> lease(cluster).primaries().equals(Set.of("primary-0", "primary-2")));
       cluster.down();
       Files.delete(cluster.leaseFile());
 
@@ -45,5 +39,36 @@ final class FormerPrimaryTest {
       cluster.start("primary-2");
       cluster.awaitStatus("who has all leads", s -> "primary-2".equals(s.leader()));
     }
+  }
+
+  @Test
+  void the_only_one_in_sync_stays_a_primary_also_when_the_lease_is_damaged() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      cluster.kill("primary-0", What.BOTH, Signal.KILL);
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> !lease(cluster).inSyncNames().contains("primary-0"));
+      makeSecondary(cluster);
+      cluster.down();
+      Files.writeString(cluster.leaseFile(), "damaged");
+
+      cluster.start("primary-1");
+      cluster.start("primary-0");
+
+      await("it has led, and handed its data over")
+          .atMost(LocalCluster.START)
+          .until(() -> lease(cluster).primaries().equals(Set.of("primary-0")));
+    }
+  }
+
+  private static void makeSecondary(LocalCluster cluster) throws IOException {
+    LocalCluster.edit(
+        cluster.dir().resolve("cluster.json"),
+        json -> ((ObjectNode) json.at("/members/1")).put("kind", "secondary"));
+  }
+
+  private static Lease lease(LocalCluster cluster) throws IOException {
+    return FileLeaseStore.read(cluster.leaseFile()).orElseThrow().lease();
   }
 }

@@ -50,7 +50,7 @@ enum PlantedMistake {
       "settings.wantedPrimaries()"),
   /** A lost lease is made anew without those that only a member without a copy may have known. */
   RECOVERY_GOES_BY_THE_NEWEST_COPY_ALONE(
-      "Recovery", "!areKnown || claim.lastLease().isEmpty()", "!areKnown"),
+      "Recovery", "!areKnown || hasFileThatCounts(claim, self)", "!areKnown"),
   /** A member goes by an older lease that somebody has put back, although it knows better. */
   GOES_BY_AN_OLD_LEASE("Turn", "if (s.isOutdated(seen.get().lease())) {", "if (false) {"),
   /** A leader that was replaced writes its lease over an older one without asking anybody. */
