@@ -97,6 +97,47 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void a_spare_one_stands_in_while_the_pods_of_two_are_replaced() {
+    primaries("spare", 2, "primary: {replicas: 2}");
+
+    declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
+
+    awaitMessage("spare-primary-2 stands in");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+    assertThat(clusterFile()).contains("\"primaries\" : 3", "\"minInSync\" : 2");
+
+    leaseOf(3, 3);
+    podsUpToDate(3);
+    awaitMessage("out of the primary set: spare-primary-2");
+    leaseOf(2, 2);
+    await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 2);
+  }
+
+  @Test
+  void a_spare_one_without_a_place_goes_when_writes_may_stop() {
+    primaries("crowded", 2, "primary: {replicas: 2}");
+    declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
+    awaitMessage("stands in");
+
+    declare("primary: {replicas: 2, maxUnavailable: 1}, pods: {heapMiB: 100}");
+
+    await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 2);
+  }
+
+  @Test
+  void one_that_is_about_to_go_is_called_back_for_the_next_change() {
+    threePrimaries("again", "");
+    declare("primary: {replicas: 2}");
+    awaitMessage("out of the primary set");
+    leaseOf(3, 2);
+
+    declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
+
+    awaitMessage("of 3 3 are ready and 2 in sync");
+    assertThat(clusterFile()).contains("\"primaries\" : 3");
+  }
+
+  @Test
   void nor_are_more_copies_asked_for_than_there_are() {
     threePrimaries("greedy", "");
     leaseOf(3, 2);
@@ -126,12 +167,16 @@ class FewerPrimariesTest {
   }
 
   private void threePrimaries(String name, String more) {
+    primaries(name, 3, more);
+  }
+
+  private void primaries(String name, int count, String more) {
     cluster = name;
     declare(more);
     await().atMost(SOON).until(() -> primaries().has("spec"));
-    members(3).forEach(this::readyPod);
-    podsUpToDate(3);
-    leaseOf(3, 3);
+    members(count).forEach(this::readyPod);
+    podsUpToDate(count);
+    leaseOf(count, count);
   }
 
   private void declare(String spec) {
@@ -168,9 +213,12 @@ class FewerPrimariesTest {
             .patch(
                 MERGE,
                 """
-                {"status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "updatedReplicas": %d}}
+                {"status": {"observedGeneration": %1$s, "replicas": %2$s, "readyReplicas": %2$s, "updatedReplicas": %3$d}}
                 """
-                    .formatted(count));
+                    .formatted(
+                        primaries().at("/metadata/generation"),
+                        primaries().at("/spec/replicas"),
+                        count));
   }
 
   private void readyPod(String name) {

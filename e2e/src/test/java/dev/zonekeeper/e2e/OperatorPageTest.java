@@ -36,6 +36,7 @@ final class OperatorPageTest {
       if (block.contains("delete dnszone,updatekey")) {
         programsTakeTheirSettings(shell);
         secondariesElsewhereFollow(shell);
+        twoPrimariesAreReplacedWithTwoInSync(shell);
       }
       String own =
           block.contains("IMAGE=") ? "NAMESPACE=resources IMAGE=zonekeeper TAG=test\n" : "";
@@ -146,5 +147,29 @@ final class OperatorPageTest {
           .atMost(SOON)
           .until(() -> !shell.run("dig +short @$RO " + question, "").expect(0).out().isBlank());
     }
+  }
+
+  /** As in docs/operator/clusters.md. */
+  private static void twoPrimariesAreReplacedWithTwoInSync(PageShell shell) {
+    shell
+        .run(
+            """
+            change() {
+              generation=$(kubectl -n $NAMESPACE patch bind9cluster demo --type=merge -p "$1" -o jsonpath='{.metadata.generation}')
+              kubectl -n $NAMESPACE wait --for=jsonpath='{.status.observedGeneration}'=$generation --timeout=1m bind9cluster/demo
+              kubectl -n $NAMESPACE wait --for=condition=Ready --timeout=4m bind9cluster/demo
+            }
+            change '{"spec": {"primary": {"replicas": 2}}}'
+            kubectl -n $NAMESPACE get pods -l zonekeeper.dev/kind=primary --watch --no-headers >pods 2>&1 &
+            watch=$!
+            change '{"spec": {"primary": {"resources": {"requests": {"cpu": "150m"}}}}}'
+            kill $watch
+            cat pods
+            awk '{ up[$1] = $2 == "1/1" && $3 == "Running"; n = 0; for (pod in up) n += up[pod]; if (NR > 1 && n < 2) exit 1 }' pods
+            kubectl -n $NAMESPACE get pod demo-primary-0 -o yaml | grep 'cpu: 150m'
+            dig +short @$RW far.example.com TXT | grep works
+            """,
+            "")
+        .expect(0);
   }
 }

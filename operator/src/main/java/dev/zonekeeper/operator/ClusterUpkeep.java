@@ -134,8 +134,12 @@ final class ClusterUpkeep {
     Optional<ConfigMap> file =
         Optional.ofNullable(
             client.configMaps().inNamespace(plan.namespace()).withName(plan.name()).get());
-    Optional<String> refusal =
-        new Changes(plan, primaries, lease, file, readyPods(plan), hasKey || isFirst).refusal();
+    Changes changes = new Changes(plan, primaries, lease, file, readyPods(plan), hasKey || isFirst);
+    if (plan.needsSpare() && (changes.isSpareAtWork() || isRollToBegin(changes))) {
+      return change(cluster, plan.withSpare(), primaries, lease, isNew)
+          .or(() -> spareStandsIn(plan));
+    }
+    Optional<String> refusal = changes.refusal();
     if (refusal.isEmpty() && isNew) {
       refusal = OptionCheck.inWords("secondary.options", OptionCheck.refused(plan.options()));
     }
@@ -147,15 +151,14 @@ final class ClusterUpkeep {
       if (primaries != null) {
         // Members go on as they are, and clients must find them.
         objects.owned().stream().filter(Service.class::isInstance).forEach(this::make);
-        // Who was about to go may lead now, and members follow nobody whom their file lacks.
-        file.flatMap(there -> ClusterObjects.withAllPrimaries(plan, there, pods))
-            .ifPresent(back -> apply(back, false));
+        callBack(plan, file, pods);
       }
       return refused(refusal.get());
     }
     if (isNew) {
       Optional<Obstacle> obstacle = rehearse(cluster, plan, primaries, lease, objects);
       if (obstacle.isPresent()) {
+        callBack(plan, file, pods);
         return obstacle;
       }
     }
@@ -174,6 +177,33 @@ final class ClusterUpkeep {
     }
     objects.unwanted().forEach(one -> client.resource(one).delete());
     return leaving;
+  }
+
+  /** Who was about to go may lead now, and members follow nobody whom their file lacks. */
+  private void callBack(ClusterPlan plan, Optional<ConfigMap> file, int pods) {
+    file.filter(_ -> pods > 0)
+        .flatMap(there -> ClusterObjects.withAllPrimaries(plan, there, pods))
+        .ifPresent(back -> apply(back, false));
+  }
+
+  private boolean isRollToBegin(Changes changes) {
+    ClusterPlan plan = changes.plan();
+    return ClusterView.ready(changes.primaries()) >= plan.replicas(Kind.PRIMARY)
+        && changes.refusal().isEmpty()
+        && hasOtherPods(apply(ClusterObjects.primaries(plan), true), changes.primaries());
+  }
+
+  private static boolean hasOtherPods(HasMetadata next, StatefulSet now) {
+    return next instanceof StatefulSet set
+        && !set.getSpec().getTemplate().equals(now.getSpec().getTemplate());
+  }
+
+  private static Optional<Obstacle> spareStandsIn(ClusterPlan plan) {
+    return Optional.of(
+        new Obstacle(
+            "Waiting",
+            "%s-%d stands in while pods are being replaced; if it finds no place, primary.maxUnavailable: 1 does without it, and writes stop for each pod"
+                .formatted(plan.name(Kind.PRIMARY), plan.replicas(Kind.PRIMARY))));
   }
 
   private static boolean isPrimaries(HasMetadata object, ClusterPlan plan) {
@@ -236,9 +266,7 @@ final class ClusterUpkeep {
     boolean isAnother = false;
     for (HasMetadata object : objects.owned()) {
       HasMetadata next = apply(object, true);
-      if (primaries != null && isPrimaries(next, plan) && next instanceof StatefulSet set) {
-        isAnother = !set.getSpec().getTemplate().equals(primaries.getSpec().getTemplate());
-      }
+      isAnother |= primaries != null && isPrimaries(next, plan) && hasOtherPods(next, primaries);
     }
     return isAnother ? beforePodsAreReplaced(cluster, plan, primaries, lease) : Optional.empty();
   }

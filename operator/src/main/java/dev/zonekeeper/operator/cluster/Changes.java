@@ -198,9 +198,19 @@ public record Changes(
                 .formatted(staying.size(), left, plan.minInSync()))
         .or(() ->
             when(
-                left == plan.minInSync() && arePodsReplaced(),
+                left == plan.minInSync() && !plan.mayStopWrites() && arePodsReplaced(),
                 "primary.replicas: pods are being replaced, and the next one would be needed for writes; leave it at %d until all pods are of one kind"
                     .formatted(primaries.getSpec().getReplicas())));
+  }
+
+  /** Whether there are more primaries than there shall be, and not all are new and ready yet. */
+  public boolean isSpareAtWork() {
+    return primaries != null
+        && primaries.getSpec().getReplicas() > plan.replicas(Kind.PRIMARY)
+        && (arePodsReplaced()
+            || !Objects.equals(
+                primaries.getStatus().getCurrentRevision(),
+                primaries.getStatus().getUpdateRevision()));
   }
 
   /**

@@ -64,6 +64,11 @@ public record ClusterObjects(
     return Configuration.withAtLeast(primaries, plan, file);
   }
 
+  /** The StatefulSet of the primary set alone. */
+  public static HasMetadata primaries(ClusterPlan plan) {
+    return Members.of(plan, Kind.PRIMARY);
+  }
+
   /** All that there shall be, but for the cluster key. */
   public List<HasMetadata> all() {
     return Stream.of(made, kept, owned).flatMap(List::stream).toList();

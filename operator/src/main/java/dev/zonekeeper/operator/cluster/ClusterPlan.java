@@ -27,9 +27,22 @@ import java.util.stream.Stream;
  *
  * @param ownImage what the operator itself runs as
  * @param ownNamespace where the operator is
+ * @param hasSpare there is one primary more than the resource says, while pods are replaced
  */
 public record ClusterPlan(
-    String namespace, String name, Bind9ClusterSpec spec, String ownImage, String ownNamespace) {
+    String namespace,
+    String name,
+    Bind9ClusterSpec spec,
+    String ownImage,
+    String ownNamespace,
+    boolean hasSpare) {
+
+  /** As many members as the resource says. */
+  public ClusterPlan(
+      String namespace, String name, Bind9ClusterSpec spec, String ownImage, String ownNamespace) {
+    this(namespace, name, spec, ownImage, ownNamespace, false);
+  }
+
   /** The two sets of members. */
   public enum Kind {
     PRIMARY("primary", "rw"),
@@ -64,7 +77,7 @@ public record ClusterPlan(
   /** How many members of that kind there shall be. */
   public int replicas(Kind kind) {
     return switch (kind) {
-      case PRIMARY -> orElse(primary().replicas(), 3);
+      case PRIMARY -> orElse(primary().replicas(), 3) + (hasSpare ? 1 : 0);
       case SECONDARY -> orElse(secondary().replicas(), 2);
     };
   }
@@ -72,6 +85,23 @@ public record ClusterPlan(
   /** How many must hold an update before it is acknowledged. */
   public int minInSync() {
     return orElse(spec.minInSync(), Math.min(2, replicas(Kind.PRIMARY)));
+  }
+
+  /** Whether writes need each of several primaries, and nobody has allowed that they stop. */
+  public boolean needsSpare() {
+    return !hasSpare
+        && minInSync() > 1
+        && replicas(Kind.PRIMARY) == minInSync()
+        && !mayStopWrites();
+  }
+
+  /** The same with one more primary. */
+  public ClusterPlan withSpare() {
+    return new ClusterPlan(namespace, name, spec, ownImage, ownNamespace, true);
+  }
+
+  boolean mayStopWrites() {
+    return replicas(Kind.PRIMARY) - maxUnavailable(Kind.PRIMARY) < minInSync();
   }
 
   int maxUnavailable(Kind kind) {
