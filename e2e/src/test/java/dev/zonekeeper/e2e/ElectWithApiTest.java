@@ -13,13 +13,16 @@ import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +41,7 @@ class ElectWithApiTest {
   private final List<Replica> replicas = new ArrayList<>();
   @TempDir private Path folder;
   private NamedPods pods;
+  private Optional<Relay> way = Optional.empty();
 
   ElectWithApiTest(ApiServer server) {
     this.server = server;
@@ -67,7 +71,9 @@ class ElectWithApiTest {
         "exec 9>%s/lock; flock -n 9 || echo %s >>%s/trouble; exec sleep 600"
             .formatted(folder, pod, folder);
     arguments.addAll(List.of("--", "bash", "-c", program));
-    Replica replica = Replica.start(folder, pod, pods.environment(pod), arguments);
+    Map<String, String> environment = new HashMap<>(pods.environment(pod));
+    way.ifPresent(relay -> environment.put("KUBERNETES_SERVICE_PORT", "" + relay.port()));
+    Replica replica = Replica.start(folder, pod, environment, arguments);
     replicas.add(replica);
     open.add(replica);
     return replica;
@@ -128,6 +134,39 @@ class ElectWithApiTest {
     await().atMost(SOON).until(() -> first.output().contains("it is put right"));
     awaitRoles("leader", "standby");
     assertThat(pods.lease().getSpec().getHolderIdentity()).startsWith("web-0_");
+  }
+
+  /** Who goes first then is in CandidateTest. */
+  @Test
+  void a_standby_knows_of_an_outage_and_somebody_leads_after_it() throws IOException {
+    Relay relay = new Relay(URI.create(server.url()).getPort());
+    open.add(relay);
+    way = Optional.of(relay);
+    pods.createLease();
+    start("web-0");
+    awaitRoles("leader", "");
+    start("web-1");
+    awaitRoles("leader", "standby");
+    int term = pods.lease().getSpec().getLeaseTransitions();
+
+    List<Integer> said = replicas.stream().map(one -> one.output().length()).toList();
+
+    relay.cut();
+    for (Replica one : replicas) {
+      int before = said.get(replicas.indexOf(one));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() ->
+              assertThat(one.output().substring(before)).contains("the lease cannot be read"));
+    }
+    relay.mend();
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(pods.lease().getSpec().getLeaseTransitions())
+                .as(() -> replicas.stream().map(Replica::output).toList().toString())
+                .isGreaterThan(term));
   }
 
   @Test

@@ -56,10 +56,16 @@ public final class ApiLease implements LeaseStore {
 
   /**
    * What was heard last: a candidate learns by its compare-and-swap if there is something newer.
+   *
+   * @throws IOException at once, too, while the API server is known to be away
    */
   @Override
   public Optional<Versioned> read() throws IOException {
     watched.tend();
+    Optional<IOException> outage = watched.outage();
+    if (outage.isPresent()) {
+      throw outage.get();
+    }
     return versioned(watched.isKnown() ? watched.latest() : fetch());
   }
 

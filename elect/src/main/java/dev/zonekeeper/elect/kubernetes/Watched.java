@@ -28,6 +28,7 @@ final class Watched implements Closeable {
 
   private Optional<Json> latest = Optional.empty();
   private boolean known;
+  private Optional<IOException> outage = Optional.empty();
   private boolean closed;
   private Optional<InputStream> stream = Optional.empty();
   private long began;
@@ -69,10 +70,16 @@ final class Watched implements Closeable {
     return latest;
   }
 
+  /** Why the server was not reached when a watch was to begin, unless it was heard since. */
+  synchronized Optional<IOException> outage() {
+    return outage;
+  }
+
   /** It was read by another way. */
   synchronized void learn(Optional<Json> object) {
     latest = object;
     known = true;
+    outage = Optional.empty();
   }
 
   /** Ends a watch that should have ended by itself. */
@@ -122,8 +129,20 @@ final class Watched implements Closeable {
     return list.get("items").items().stream().findFirst();
   }
 
+  private Json listToWatchFrom() throws IOException {
+    try {
+      return list();
+    } catch (IOException e) {
+      synchronized (this) {
+        outage = e instanceof Refused ? Optional.empty() : Optional.of(e);
+      }
+      onChange.run();
+      throw e;
+    }
+  }
+
   private void watch() throws IOException {
-    Json list = list();
+    Json list = listToWatchFrom();
     take(objectIn(list));
     String from = list.get("metadata").get("resourceVersion").text();
     String query =
