@@ -29,7 +29,7 @@ import org.xbill.DNS.Name;
 final class ClientKeys {
   private static final Logger LOG = LoggerFactory.getLogger(ClientKeys.class);
 
-  private static final Name OF_THE_AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
+  static final Name OF_THE_AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
 
   private final Supplier<ClusterFile> cluster;
   private final Supplier<ClusterKeys> members;

@@ -5,7 +5,6 @@ import dev.zonekeeper.agent.local.LocalNamed;
 import dev.zonekeeper.agent.named.JournalUpkeep;
 import dev.zonekeeper.agent.named.KeyAlgorithms;
 import dev.zonekeeper.agent.named.NameServer;
-import dev.zonekeeper.agent.named.NamedConf;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.NamedTools;
@@ -148,7 +147,7 @@ final class MemberParts implements AutoCloseable {
     ClusterKeys keys = ClusterKeys.read(file);
     for (TsigKey key : keys.all()) {
       ClientKeys.requireKnown(key.algorithm(), algorithms);
-      if (key.name().toString(true).equals(NamedConf.AGENT_KEY)) {
+      if (key.name().equals(ClientKeys.OF_THE_AGENT)) {
         throw new IOException(file + ": " + key.name() + " is the name of another key");
       }
     }

@@ -70,10 +70,14 @@ final class SecondaryMember implements NamedKeeper.Listener {
 
   /** The cluster file has changed. */
   void configure(ClusterFile wanted) {
-    if (wanted.primaries().stream().anyMatch(member -> member.name().equals(parts.name()))) {
+    if (isPrimaryIn(wanted)) {
       LOG.warn("by the cluster file this member is a primary; it will be one when it is started");
     }
     refresh();
+  }
+
+  private boolean isPrimaryIn(ClusterFile file) {
+    return file.primaries().stream().anyMatch(member -> member.name().equals(parts.name()));
   }
 
   /** Something has changed that named must be told: the cluster file, or a key. */
@@ -177,6 +181,9 @@ final class SecondaryMember implements NamedKeeper.Listener {
   }
 
   String why() {
+    if (isPrimaryIn(parts.cluster().current())) {
+      return "it runs as a secondary; restart it, and it is the primary that the cluster file asks for";
+    }
     String follows = leader.leader().map(l -> "it follows " + l.member()).orElse("no member leads");
     return named.isHealthy() ? "it only answers queries; " + follows : "its named does not answer";
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.xbill.DNS.Name;
 
 /**
@@ -85,12 +86,39 @@ final class Draft {
         comment(lines, start, lines.subList(start, lines.size()).indexOf(END) + 1);
       });
     }
+    Map.copyOf(badRules)
+        .forEach((line, why) ->
+            withSameMistake(lines, line, why).forEach(other -> badRules.put(other, why)));
     badRules.forEach((line, why) -> {
       rules.put(zoneAt(lines, startOfZone(lines, line)), why);
       comment(lines, line, 1);
     });
     text = String.join("\n", lines) + "\n";
     return isOptionBad || !badRules.isEmpty() || !badZones.isEmpty();
+  }
+
+  /**
+   * named reads no further than to the first mistake of syntax, and a template repeats one
+   * thousands of times. To ask once for each would hold up a change of role for minutes.
+   */
+  private static IntStream withSameMistake(List<String> lines, int line, String why) {
+    String rule = ruleIn(lines.get(line));
+    String type = rule.split("[ ;]", 2)[0];
+    boolean isOfType = why.equals("'" + type + "' unexpected");
+    if (!isOfType && !why.contains(" near '")) {
+      return IntStream.empty();
+    }
+    return IntStream.range(line, lines.size())
+        .filter(other -> lines.get(other).startsWith(RULE))
+        .filter(other -> {
+          String its = ruleIn(lines.get(other));
+          return its.equals(rule) || (isOfType && its.startsWith(type + " "));
+        });
+  }
+
+  /** What follows the key; there are no quotes in that. */
+  private static String ruleIn(String line) {
+    return line.substring(line.lastIndexOf('"') + 1).strip();
   }
 
   /** The line with which the zone begins that this line belongs to; -1 if it is of all zones. */

@@ -56,6 +56,19 @@ class DraftTest {
   }
 
   @Test
+  void aMisspeltWordIsAskedAboutOnceHoweverManyRulesHaveIt() throws Exception {
+    Draft draft =
+        new Draft(text(zone(ONE, "nam a. A", "name b. A"), zone(OTHER, "nam c. A")), Map.of());
+    String complaint =
+        complaint(draft.text(), "nam a.").get(1).replace(": no", ": 'nam' unexpected");
+
+    assertThat(draft.leaveOut(Path.of("/c"), List.of(complaint))).isTrue();
+
+    assertThat(draft.refused().rules()).containsOnlyKeys(ONE, OTHER);
+    assertThat(draft.text()).contains("\n    grant \"client\" name b. A;\n");
+  }
+
+  @Test
   void aZoneThatNamedRefusesForAnotherReasonIsLeftOutAndTheOthersAreServed() {
     Draft draft = new Draft(text(zone(ONE), zone(OTHER)), Map.of());
     String before = draft.text();

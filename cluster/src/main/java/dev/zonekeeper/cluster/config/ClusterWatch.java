@@ -23,6 +23,9 @@ public final class ClusterWatch implements ClusterSource {
   private final Duration every;
   private final Path earlierAddresses;
 
+  /** The copy as it was before the last good content was read: it stays so on a full disk. */
+  private String olderCopy = "";
+
   /**
    * Reads the file.
    *
@@ -34,9 +37,10 @@ public final class ClusterWatch implements ClusterSource {
         new ConfigWatch<>(
             file,
             List.of(),
-            ClusterWatch::load,
+            this::read,
             cluster -> cluster.keys().stream().map(ClusterFile.Key::file).toList(),
-            () -> lastGood(file));
+            () ->
+                lastGood(file).filter(_ -> !ConfigWatch.fingerprint(copy(file)).equals(olderCopy)));
     this.every = every;
     this.earlierAddresses = file.resolveSibling(file.getFileName() + ".addresses");
   }
@@ -64,6 +68,13 @@ public final class ClusterWatch implements ClusterSource {
   /** In the same folder, for paths in it are relative. */
   private static Path copy(Path file) {
     return file.resolveSibling(file.getFileName() + ".last-good");
+  }
+
+  private ClusterFile read(Path file) throws IOException, ConfigException {
+    String before = ConfigWatch.fingerprint(copy(file));
+    ClusterFile good = load(file);
+    olderCopy = before;
+    return good;
   }
 
   private static ClusterFile load(Path file) throws IOException, ConfigException {

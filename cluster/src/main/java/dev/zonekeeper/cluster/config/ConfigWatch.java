@@ -46,6 +46,7 @@ public final class ConfigWatch<T> {
   private final List<Path> beside;
   private final Loader<T> loader;
   private final Function<T, List<Path>> keyFiles;
+  private final Supplier<Optional<T>> lastGood;
   private List<Path> watchedKeys = List.of();
   private String seen = "";
   private volatile Loaded<T> current;
@@ -76,8 +77,8 @@ public final class ConfigWatch<T> {
   /**
    * The same for who has a content from before.
    *
-   * @param lastGood what to begin with when the file cannot be used; the first {@link #look} says
-   *     why then
+   * @param lastGood what to go by when the file cannot be used, if that is newer than what was
+   *     read; the first {@link #look} says why then
    */
   ConfigWatch(
       Path file,
@@ -90,10 +91,11 @@ public final class ConfigWatch<T> {
     this.beside = List.copyOf(beside);
     this.loader = loader;
     this.keyFiles = keyFiles;
-    this.current = first(lastGood);
+    this.lastGood = lastGood;
+    this.current = first();
   }
 
-  private Loaded<T> first(Supplier<Optional<T>> lastGood) throws ConfigException {
+  private Loaded<T> first() throws ConfigException {
     try {
       Loaded<T> loaded = load();
       isWrong = false;
@@ -158,8 +160,24 @@ public final class ConfigWatch<T> {
         }
       } catch (ConfigException e) {
         LOG.error("{} is not used, the last good one stays in force: {}", what, e.getMessage());
+        if (catchUp()) {
+          onChange.accept(current());
+        }
       }
     }
+  }
+
+  /** Who stood still may have missed the last good content; whether that was so. */
+  private boolean catchUp() {
+    Loaded<T> before = current;
+    lastGood
+        .get()
+        .ifPresent(content -> {
+          watchedKeys = keyFiles.apply(content).stream().distinct().toList();
+          Loaded<T> next = withKeys(content);
+          current = next.equals(before) ? before : next;
+        });
+    return !current.equals(before);
   }
 
   private Loaded<T> load() throws ConfigException {
@@ -214,7 +232,7 @@ public final class ConfigWatch<T> {
     return all.toString();
   }
 
-  private static String fingerprint(Path file) {
+  static String fingerprint(Path file) {
     try {
       BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
       return attributes.fileKey() + "/" + attributes.lastModifiedTime() + "/" + attributes.size();

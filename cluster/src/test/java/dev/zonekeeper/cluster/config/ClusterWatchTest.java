@@ -88,6 +88,23 @@ class ClusterWatchTest {
     assertThat(ClusterWatch.lastGood(file)).contains(cluster("two"));
   }
 
+  @Test
+  void whoHasMissedTheLastGoodOneGoesByItWhenTheFileHasAMistake() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    ClusterWatch watch = new ClusterWatch(file, OFTEN);
+    ClusterWatch.edit(file, _ -> cluster("two"));
+    Files.writeString(file, "{");
+
+    BlockingQueue<ClusterFile> heard = new LinkedBlockingQueue<>();
+    Thread follower = Thread.ofVirtual().start(() -> follow(watch, heard));
+
+    assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(cluster("two"));
+    assertThat(watch.isStandIn()).isTrue();
+    follower.interrupt();
+    follower.join();
+  }
+
   private static void follow(ClusterWatch watch, BlockingQueue<ClusterFile> heard) {
     try {
       watch.run(heard::add);
