@@ -12,6 +12,7 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
+import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -256,15 +258,29 @@ final class NewZones {
   }
 
   /** A member that could not get it would never be in sync. */
-  private boolean isGivenOut(Name name, Consumer<byte[]> onMessage, Wish wish) {
+  private boolean isGivenOut(Name name, Consumer<byte[]> onMessage, Wish wish)
+      throws IOException, InterruptedException {
+    var largest = new LongAccumulator(Math::max, 0);
     try {
-      parts.local().transfer(name, SILENCE, onMessage);
-      return true;
+      parts
+          .local()
+          .transfer(
+              name,
+              SILENCE,
+              onMessage.andThen(
+                  message -> largest.accumulate(AddedRecords.largestInTransfer(message))));
     } catch (IOException e) {
+      var _ = parts.local().soa(name); // fails too if named has died: that is no verdict
       refused.add(
           name, "named does not transfer it; a record may be too large: " + e.getMessage(), wish);
       return false;
     }
+    if (largest.get() > AddedRecords.MOST_DATA) {
+      refused.add(
+          name, "it has a record of more than %d octets".formatted(AddedRecords.MOST_DATA), wish);
+      return false;
+    }
+    return true;
   }
 
   /** No member leaves the in-sync set because of a new zone, but it may be dead. */

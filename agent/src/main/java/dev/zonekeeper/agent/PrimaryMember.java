@@ -135,7 +135,10 @@ final class PrimaryMember
       case Action.ReadLease a -> lease.read();
       case Action.WriteLease a -> lease.write(a.expectedVersion(), a.next());
       case Action.Remember a -> remember(a);
-      case Action.Promote a -> roleChanges.execute(() -> promote(a.epoch()));
+      case Action.Promote a -> {
+        wishes.forgetLastTerm();
+        roleChanges.execute(() -> promote(a.epoch()));
+      }
       case Action.TakeWrites a -> {
         desk.open(a.epoch());
         wishes.haveChanged();

@@ -45,6 +45,10 @@ final class RefusedZones {
     return refused.containsKey(zone);
   }
 
+  void forgetAll() {
+    refused.clear();
+  }
+
   /** What is asked for in another way is tried again. */
   void keepThoseOf(Wish wish) {
     refused.values().removeIf(refusal -> !refusal.isOf(wish));

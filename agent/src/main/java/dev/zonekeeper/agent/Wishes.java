@@ -105,6 +105,14 @@ final class Wishes {
     news.release();
   }
 
+  /**
+   * Other leaders may have made since what this one had refused, and a command would take it back.
+   */
+  void forgetLastTerm() {
+    carriedOut = "";
+    refused.forgetAll();
+  }
+
   /** This member has those zones now. */
   void has(Catalog zones) {
     asked.add(zones.specs());

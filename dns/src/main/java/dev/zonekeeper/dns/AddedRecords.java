@@ -2,6 +2,7 @@ package dev.zonekeeper.dns;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Type;
 
@@ -33,14 +34,30 @@ public final class AddedRecords {
           Type.HIP,
           4096);
 
+  /**
+   * Of one record, in octets. named takes what just fits into an UPDATE, and then cannot transfer
+   * the zone to anybody: owner, question and a signature are in the same message, and may be longer
+   * there.
+   */
+  public static final int MOST_DATA = 63_500;
+
   private AddedRecords() {}
 
   /** How many octets of data the largest has, as it stands in the message; -1 if there is none. */
   public static int largest(byte[] update) {
+    return largestOf(update, AddedRecords::isAdded);
+  }
+
+  /** The same of those that come with a new zone, in a message of its transfer. */
+  public static int largestInTransfer(byte[] message) {
+    return largestOf(message, _ -> true);
+  }
+
+  private static int largestOf(byte[] message, Predicate<RecordCursor> which) {
     int largest = -1;
-    RecordCursor record = new RecordCursor(update);
+    RecordCursor record = new RecordCursor(message);
     while (record.next()) {
-      if (isAdded(record)) {
+      if (which.test(record)) {
         largest = Math.max(largest, record.dataLength());
       }
     }

@@ -102,16 +102,9 @@ public final class Gateway {
 
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
-  /**
-   * Of one record, in octets. named takes what just fits into an UPDATE, and then cannot transfer
-   * the zone to anybody: owner, question and a signature are in the same message, and may be longer
-   * there.
-   */
-  private static final int MOST_DATA = 63_500;
-
   private static final String NOT_TRANSFERABLE =
       "it has a record of more than %d octets, which other servers could not be sent"
-          .formatted(MOST_DATA);
+          .formatted(AddedRecords.MOST_DATA);
 
   private static final String FULL =
       "the zone takes too much of the cluster's memory or disk: for now records can only be deleted";
@@ -278,7 +271,7 @@ public final class Gateway {
       return;
     }
     int largest = AddedRecords.largest(message);
-    if (largest > MOST_DATA) {
+    if (largest > AddedRecords.MOST_DATA) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, NOT_TRANSFERABLE);
       return;
     }
