@@ -87,9 +87,16 @@ data:
     find /mnt/kept /mnt/trial -mindepth 1 -delete
     cp /mnt/wanted/* /mnt/kept
     cd /mnt/trial
+    if named-checkconf -px /etc/cold/named.conf | grep -E '^\s*(journal|directory) '; then
+      echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind" >&2
+      exit 1
+    fi
     look
     fetch
-    named -g -c /etc/cold/named.conf 2>.log &
+    # On another port: after a restart of the node the Service may still lead here, and this copy is thrown away.
+    umask 077
+    named-checkconf -p /etc/cold/named.conf | sed -E '/^\s*listen-on/s/ port [0-9]+//' >.conf
+    named -g -p 10054 -c "$PWD/.conf" 2>.log &
     while kill -0 $! 2>/dev/null && ! grep -qs ' running$' .log; do sleep 0.2; done
     kill -KILL $! 2>/dev/null || true
     wait
@@ -157,7 +164,9 @@ spec:
       containers:
         - name: named
           image: registry.example/zonekeeper:0.1.0
-          args: [elect, --lease, cold, --only-with, app=cold, --unready-for, "10", --, bash, /etc/cold/start]
+          args: [elect, --lease, cold, --only-with, app=cold, --unready-for, "10", --http, "8081", --, bash, /etc/cold/start]
+          # A rollout goes on when it takes part.
+          startupProbe: {httpGet: {path: /readyz/candidate, port: 8081}, periodSeconds: 1, failureThreshold: 1000000}
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

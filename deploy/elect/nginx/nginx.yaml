@@ -84,7 +84,7 @@ spec:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           # A rollout goes on when it takes part.
-          startupProbe: {tcpSocket: {port: 8081}, periodSeconds: 1, failureThreshold: 1000000}
+          startupProbe: {httpGet: {path: /readyz/candidate, port: 8081}, periodSeconds: 1, failureThreshold: 1000000}
           # Of nginx: where that does not answer any more, another pod shall lead.
           livenessProbe: {httpGet: {path: /, port: 8080}}
           resources:

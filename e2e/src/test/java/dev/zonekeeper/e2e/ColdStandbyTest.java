@@ -26,6 +26,7 @@ final class ColdStandbyTest {
   private static final String ADDRESS = "192.0.2.1";
 
   @TempDir private Path folder;
+  private final int trialPort = FreePorts.block(1);
   private Path volume;
   private Path key;
   private ObjectNode files;
@@ -163,6 +164,25 @@ final class ColdStandbyTest {
     trial().expect(1);
   }
 
+  @Test
+  void the_trial_does_not_listen_where_the_service_sends_updates() throws IOException {
+    assertThat(trial().expect(0).out().lines().filter(line -> line.contains("listening on")))
+        .isNotEmpty()
+        .allMatch(line -> line.endsWith("#" + trialPort));
+  }
+
+  @Test
+  void no_pod_begins_with_a_journal_that_the_other_pods_do_not_know() throws IOException {
+    files.put(
+        "named.conf",
+        files
+            .get("named.conf")
+            .asText()
+            .replace("type primary;", "type primary; journal \"other\";"));
+
+    assertThat(trial().expect(1).out()).contains("journal");
+  }
+
   private void configure(String more) {
     files.put("named.conf", files.get("named.conf").asText() + more);
   }
@@ -183,6 +203,7 @@ final class ColdStandbyTest {
           file.getValue()
               .asText()
               .replace("10053", "" + port)
+              .replace("10054", "" + trialPort)
               .replace("/mnt", at.getParent().toString())
               .replace("/etc/cold/update.key", key.toString())
               .replace("/etc/cold", etc.toString())

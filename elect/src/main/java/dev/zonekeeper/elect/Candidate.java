@@ -25,7 +25,7 @@ import java.util.Set;
  * somebody's hand, and the leader may not know yet. It is free at once only if its holder has given
  * it back: then it has no holder, a duration of a second, and the term that was seen last.
  *
- * <p>One thread calls {@link #turn}; {@link #standing} may be called by any.
+ * <p>One thread calls {@link #turn}; {@link #standing} and {@link #takesPart} may be called by any.
  */
 public final class Candidate {
   /** What a lease that was given back is respected for: client-go writes the same. */
@@ -53,7 +53,7 @@ public final class Candidate {
   private final Surroundings around;
   private final Timing timing;
   private final Log log;
-  private Optional<Seen> seen = Optional.empty();
+  private volatile Optional<Seen> seen = Optional.empty();
   private long highestTerm;
 
   /** The times, to the millisecond, that it wrote when it last tried to begin a term. */
@@ -96,6 +96,11 @@ public final class Candidate {
   /** What this replica is at the moment. */
   public Standing standing() {
     return term.map(Term::standing).orElseGet(() -> new Standing(false, why));
+  }
+
+  /** Whether it has ever seen the lease: its name, the account and the way there are right. */
+  boolean takesPart() {
+    return seen.isPresent();
   }
 
   /** Does what is due. */

@@ -101,7 +101,7 @@ final class ElectCommand {
 
   private static Probes probes(String at, Candidate candidate) {
     try {
-      return Probes.start(address(at), candidate::standing);
+      return Probes.start(address(at), candidate);
     } catch (IOException e) {
       throw new Wrong("--http " + at + ": " + e.getMessage());
     }

@@ -6,42 +6,46 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 
 /**
  * {@code /readyz/leader} over HTTP: 200 where the program leads, 503 elsewhere, with the reason. A
- * process that stands still does not answer, which a file would.
+ * process that stands still does not answer, which a file would. {@code /readyz/candidate}: 200
+ * once this replica has seen the lease.
  */
 final class Probes implements AutoCloseable {
-  private static final String PATH = "/readyz/leader";
-
   private final HttpServer server;
 
   private Probes(HttpServer server) {
     this.server = server;
   }
 
-  static Probes start(InetSocketAddress at, Supplier<Candidate.Standing> standing)
-      throws IOException {
+  static Probes start(InetSocketAddress at, Candidate candidate) throws IOException {
     HttpServer server = HttpServer.create(at, 16);
-    server.createContext(PATH, exchange -> answer(exchange, standing.get()));
+    server.createContext(
+        "/readyz/leader",
+        exchange -> {
+          Candidate.Standing standing = candidate.standing();
+          answer(exchange, standing.leads(), standing.why());
+        });
+    server.createContext(
+        "/readyz/candidate",
+        exchange -> answer(exchange, candidate.takesPart(), candidate.standing().why()));
     // One that asks and says no more must not keep the others waiting.
     server.setExecutor(Executors.newCachedThreadPool());
     server.start();
     return new Probes(server);
   }
 
-  private static void answer(HttpExchange exchange, Candidate.Standing standing)
-      throws IOException {
+  private static void answer(HttpExchange exchange, boolean isSo, String why) throws IOException {
     try (exchange) {
-      if (!exchange.getRequestURI().getPath().equals(PATH)) {
+      if (!exchange.getRequestURI().getPath().equals(exchange.getHttpContext().getPath())) {
         exchange.sendResponseHeaders(404, -1);
         return;
       }
-      byte[] body = (standing.why() + "\n").getBytes(StandardCharsets.UTF_8);
+      byte[] body = (why + "\n").getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
       boolean isHead = exchange.getRequestMethod().equals("HEAD");
-      exchange.sendResponseHeaders(standing.leads() ? 200 : 503, isHead ? -1 : body.length);
+      exchange.sendResponseHeaders(isSo ? 200 : 503, isHead ? -1 : body.length);
       if (!isHead) {
         exchange.getResponseBody().write(body);
       }

@@ -102,7 +102,8 @@ class ElectTest {
     String http = freeAddress();
     start("b", "--http", http);
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
-    assertThat(askWhetherItLeads(http)).isEqualTo(503);
+    assertThat(ask(http, "leader")).isEqualTo(503);
+    assertThat(ask(http, "candidate")).isEqualTo(200);
 
     Replica.signal(a.shell(), "HUP");
     awaitStory("a reads its configuration");
@@ -110,7 +111,7 @@ class ElectTest {
 
     awaitStory("a ends\nb leads 3");
     assertThat(a.exit(20)).as("the program's exit code").isEqualTo(Optional.of(7));
-    await().atMost(SOON).until(() -> askWhetherItLeads(http) == 200);
+    await().atMost(SOON).until(() -> ask(http, "leader") == 200);
   }
 
   /** Not on 127.0.0.1, where any connection of another test may take the port meanwhile. */
@@ -121,8 +122,8 @@ class ElectTest {
     }
   }
 
-  private static int askWhetherItLeads(String address) throws IOException {
-    URI uri = URI.create("http://" + address + "/readyz/leader");
+  private static int ask(String address, String what) throws IOException {
+    URI uri = URI.create("http://" + address + "/readyz/" + what);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
     connection.setReadTimeout((int) SOON.toMillis());
     try {
