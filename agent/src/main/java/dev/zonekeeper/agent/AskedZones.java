@@ -41,7 +41,7 @@ final class AskedZones {
 
   /**
    * @param current asked in each step: a file that was read before a wait may be an old one
-   * @param lackedByMistake zones of which it is known that nobody has taken them out of the file
+   * @param lackedByMistake zones that the file may lack though nobody has taken them out
    */
   AskedZones(Supplier<Wish> current, Supplier<Set<Name>> lackedByMistake) {
     this.current = current;

@@ -17,7 +17,7 @@ public interface ClusterSource {
     return false;
   }
 
-  /** Zones that {@link #current} has no more, though it is known that nobody has removed them. */
+  /** Zones that {@link #current} has no more, though perhaps nobody has meant to remove them. */
   default Set<Name> lackedByMistake() {
     return Set.of();
   }

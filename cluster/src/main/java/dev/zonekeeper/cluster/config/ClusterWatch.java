@@ -6,11 +6,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
 
 /**
  * Follows the cluster file and its key files. A content that cannot be used is reported once and
@@ -19,6 +22,11 @@ import org.slf4j.LoggerFactory;
 public final class ClusterWatch implements ClusterSource {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
 
+  /** In this time a person may have saved one file, and then another. */
+  private static final Duration ABSENCE = Duration.ofSeconds(5);
+
+  private final Duration absence;
+  private volatile Set<Name> wentUnseen = Set.of();
   private final ConfigWatch<ClusterFile> file;
   private final Duration every;
   private final Path earlierAddresses;
@@ -33,6 +41,11 @@ public final class ClusterWatch implements ClusterSource {
    * @throws ConfigException it cannot be used, and no good one was kept
    */
   public ClusterWatch(Path file, Duration every) throws ConfigException {
+    this(file, every, ABSENCE);
+  }
+
+  ClusterWatch(Path file, Duration every, Duration absence) throws ConfigException {
+    this.absence = absence;
     this.file =
         new ConfigWatch<>(
             file,
@@ -74,7 +87,24 @@ public final class ClusterWatch implements ClusterSource {
     String before = ConfigWatch.fingerprint(copy(file));
     ClusterFile good = load(file);
     olderCopy = before;
+    noteWhatWentUnseen(good);
     return good;
+  }
+
+  /** Who stood still knows as little as who starts: the file may be a cut one, half mended. */
+  private void noteWhatWentUnseen(ClusterFile next) {
+    Set<Name> zones = new HashSet<>(wentUnseen);
+    boolean isFirst = file == null;
+    if (!isFirst && file.sinceLookBefore().compareTo(absence) > 0) {
+      current().zones().forEach(zone -> zones.add(zone.name()));
+    }
+    next.zones().forEach(zone -> zones.remove(zone.name()));
+    wentUnseen = Set.copyOf(zones);
+  }
+
+  @Override
+  public Set<Name> lackedByMistake() {
+    return wentUnseen;
   }
 
   private static ClusterFile load(Path file) throws IOException, ConfigException {

@@ -49,6 +49,8 @@ public final class ConfigWatch<T> {
   private final Supplier<Optional<T>> lastGood;
   private List<Path> watchedKeys = List.of();
   private String seen = "";
+  private long lookedAt = System.nanoTime();
+  private long lookedBefore = lookedAt;
   private volatile Loaded<T> current;
   private volatile boolean isWrong;
 
@@ -131,6 +133,8 @@ public final class ConfigWatch<T> {
    *     one stays. Not because of a key: see {@link #leftOut}
    */
   public boolean look() throws ConfigException {
+    lookedBefore = lookedAt;
+    lookedAt = System.nanoTime();
     if (fingerprint().equals(seen)) {
       return false;
     }
@@ -165,6 +169,11 @@ public final class ConfigWatch<T> {
         }
       }
     }
+  }
+
+  /** For the loader: for how long the file may have been changed unseen. */
+  Duration sinceLookBefore() {
+    return Duration.ofNanos(System.nanoTime() - lookedBefore);
   }
 
   /** Who stood still may have missed the last good content; whether that was so. */

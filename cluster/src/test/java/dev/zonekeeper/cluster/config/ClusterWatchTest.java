@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -101,6 +102,30 @@ class ClusterWatchTest {
 
     assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(cluster("two"));
     assertThat(watch.isStandIn()).isTrue();
+    follower.interrupt();
+    follower.join();
+  }
+
+  @Test
+  void aZoneThatLeftTheFileWhileNobodyLookedMayHaveDoneSoByMistake() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    Name name = Name.fromConstantString("a.");
+    ClusterFile with =
+        cluster("one")
+            .withZones(
+                List.of(new ClusterFile.Zone(Optional.empty(), name, Optional.empty(), List.of())));
+    with.write(file);
+    ClusterWatch watch = new ClusterWatch(file, OFTEN, Duration.ZERO);
+    BlockingQueue<ClusterFile> heard = new LinkedBlockingQueue<>();
+    Thread follower = Thread.ofVirtual().start(() -> follow(watch, heard));
+
+    cluster("one").write(file);
+    assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+    assertThat(watch.lackedByMistake()).containsExactly(name);
+
+    with.write(file);
+    assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+    assertThat(watch.lackedByMistake()).isEmpty();
     follower.interrupt();
     follower.join();
   }
