@@ -95,7 +95,7 @@ data:
     fetch
     # On another port: after a restart of the node the Service may still lead here, and this copy is thrown away.
     umask 077
-    named-checkconf -p /etc/cold/named.conf | sed -E '/^\s*listen-on/s/ port [0-9]+//' >.conf
+    named-checkconf -p /etc/cold/named.conf | sed -E '/^\//d; /^\s*listen-on/s/ port [0-9]+//' >.conf # without warnings
     named -g -p 10054 -c "$PWD/.conf" 2>.log &
     while kill -0 $! 2>/dev/null && ! grep -qs ' running$' .log; do sleep 0.2; done
     kill -KILL $! 2>/dev/null || true
