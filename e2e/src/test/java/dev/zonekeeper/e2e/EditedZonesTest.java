@@ -279,6 +279,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
             whole.putArray("keys");
           });
       await("the last one has read it").until(() -> !Files.readString(lastGood).contains(zone));
+      String without = Files.readString(lastGood);
       cluster.kill(late, What.AGENT, Signal.STOP);
       Files.writeString(file, with);
       others.forEach(cluster::start);
@@ -288,6 +289,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
           status.member(status.leader()).dnsAddress(),
           () -> Updates.add(key, zone, "kept." + zone, ADDRESS));
       Files.writeString(file, with + ",");
+      Files.writeString(lastGood, without); // as on a full disk; else it catches up by that
       cluster.kill(late, What.AGENT, Signal.CONT);
 
       lead(late);
