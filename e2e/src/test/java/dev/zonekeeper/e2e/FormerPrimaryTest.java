@@ -19,8 +19,7 @@ final class FormerPrimaryTest {
   void it_does_not_vouch_for_one_that_was_away_when_the_lease_is_gone() throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
-      cluster.kill("primary-0", What.BOTH, Signal.KILL);
-      cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
+      leaveTheSecondAlone(cluster);
       cluster.zonekeeper("member add").expect(0);
       makeSecondary(cluster);
       await()
@@ -45,10 +44,7 @@ final class FormerPrimaryTest {
   void the_only_one_in_sync_stays_a_primary_also_when_the_lease_is_damaged() throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
-      cluster.kill("primary-0", What.BOTH, Signal.KILL);
-      await()
-          .atMost(LocalCluster.HEALING)
-          .until(() -> !lease(cluster).inSyncNames().contains("primary-0"));
+      leaveTheSecondAlone(cluster);
       makeSecondary(cluster);
       cluster.down();
       Files.writeString(cluster.leaseFile(), "damaged");
@@ -60,6 +56,18 @@ final class FormerPrimaryTest {
           .atMost(LocalCluster.START)
           .until(() -> lease(cluster).primaries().equals(Set.of("primary-0")));
     }
+  }
+
+  /** The first one dies as the leader: a dead standby is in sync until somebody writes. */
+  private static void leaveTheSecondAlone(LocalCluster cluster) {
+    if (!cluster.leader().equals("primary-0")) {
+      cluster.zonekeeper("switchover", "--to", "primary-0").expect(0);
+      cluster.awaitWhole();
+    }
+    cluster.kill("primary-0", What.BOTH, Signal.KILL);
+    cluster.awaitStatus(
+        "the other one leads alone",
+        s -> "primary-1".equals(s.leader()) && !s.inSync().contains("primary-0"));
   }
 
   private static void makeSecondary(LocalCluster cluster) throws IOException {
