@@ -138,6 +138,21 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void a_spare_one_that_cannot_go_does_not_hold_up_the_change_that_mends_another() {
+    threePrimaries("mended", "");
+    podIs("mended-primary-1", "False");
+    declare("primary: {replicas: 2}");
+    awaitMessage("of the 2 that would stay 1 are ready and in sync");
+    JsonNode before = primaries().at("/spec/template");
+
+    declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
+
+    awaitMessage("mended-primary-2 stands in");
+    assertThat(primaries().at("/spec/template")).isNotEqualTo(before);
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void nor_are_more_copies_asked_for_than_there_are() {
     threePrimaries("greedy", "");
     leaseOf(3, 2);
@@ -230,6 +245,11 @@ class FewerPrimariesTest {
         spec: {serviceAccountName: %2$s, containers: [{name: zonekeeper, image: none}]}
         """
             .formatted(name, cluster));
+    podIs(name, "True");
+  }
+
+  /** For a long time. */
+  private void podIs(String name, String ready) {
     var _ =
         operator
             .client()
@@ -240,8 +260,9 @@ class FewerPrimariesTest {
             .patch(
                 MERGE,
                 """
-                {"status": {"conditions": [{"type": "Ready", "status": "True"}]}}
-                """);
+                {"status": {"conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
+                """
+                    .formatted(ready));
   }
 
   /** The first of them leads. */

@@ -188,8 +188,9 @@ final class ClusterUpkeep {
 
   private boolean isRollToBegin(Changes changes) {
     ClusterPlan plan = changes.plan();
-    return ClusterView.ready(changes.primaries()) >= plan.replicas(Kind.PRIMARY)
-        && changes.refusal().isEmpty()
+    return (changes.hasSurplus()
+            || ClusterView.ready(changes.primaries()) >= plan.replicas(Kind.PRIMARY))
+        && changes.withSpare().refusal().isEmpty()
         && hasOtherPods(apply(ClusterObjects.primaries(plan), true), changes.primaries());
   }
 

@@ -203,10 +203,19 @@ public record Changes(
                     .formatted(primaries.getSpec().getReplicas())));
   }
 
-  /** Whether there are more primaries than there shall be, and not all are new and ready yet. */
+  /** The same if there were to be one more primary. */
+  public Changes withSpare() {
+    return new Changes(plan.withSpare(), primaries, lease, file, ready, hasClusterKey);
+  }
+
+  /** Whether there are more primaries than there shall be. */
+  public boolean hasSurplus() {
+    return primaries != null && primaries.getSpec().getReplicas() > plan.replicas(Kind.PRIMARY);
+  }
+
+  /** Whether there is a surplus, and not all are new and ready yet. */
   public boolean isSpareAtWork() {
-    return primaries != null
-        && primaries.getSpec().getReplicas() > plan.replicas(Kind.PRIMARY)
+    return hasSurplus()
         && (arePodsReplaced()
             || !Objects.equals(
                 primaries.getStatus().getCurrentRevision(),
