@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.xbill.DNS.Name;
 
 /**
@@ -86,9 +85,7 @@ final class Draft {
         comment(lines, start, lines.subList(start, lines.size()).indexOf(END) + 1);
       });
     }
-    Map.copyOf(badRules)
-        .forEach((line, why) ->
-            withSameMistake(lines, line, why).forEach(other -> badRules.put(other, why)));
+    Map.copyOf(badRules).forEach((line, why) -> badRules.putAll(sameMistakes(lines, line, why)));
     badRules.forEach((line, why) -> {
       rules.put(zoneAt(lines, startOfZone(lines, line)), why);
       comment(lines, line, 1);
@@ -101,19 +98,33 @@ final class Draft {
    * named reads no further than to the first mistake of syntax, and a template repeats one
    * thousands of times. To ask once for each would hold up a change of role for minutes.
    */
-  private static IntStream withSameMistake(List<String> lines, int line, String why) {
+  private static Map<Integer, String> sameMistakes(List<String> lines, int line, String why) {
     String rule = ruleIn(lines.get(line));
-    String type = rule.split("[ ;]", 2)[0];
-    boolean isOfType = why.equals("'" + type + "' unexpected");
+    boolean isOfType = why.equals(unexpectedType(rule));
     if (!isOfType && !why.contains(" near '")) {
-      return IntStream.empty();
+      return Map.of();
     }
-    return IntStream.range(line, lines.size())
-        .filter(other -> lines.get(other).startsWith(RULE))
-        .filter(other -> {
-          String its = ruleIn(lines.get(other));
-          return its.equals(rule) || (isOfType && its.startsWith(type + " "));
-        });
+    Map<Integer, String> same = new HashMap<>();
+    for (int other = line; other < lines.size(); other++) {
+      if (lines.get(other).startsWith(RULE)) {
+        String its = ruleIn(lines.get(other));
+        // With a dot it is a domain name, and the type was forgotten.
+        if (isOfType && (typeOf(its).equals(typeOf(rule)) || typeOf(its).contains("."))) {
+          same.put(other, unexpectedType(its));
+        } else if (its.equals(rule)) {
+          same.put(other, why);
+        }
+      }
+    }
+    return same;
+  }
+
+  private static String typeOf(String rule) {
+    return rule.split("[ ;]", 2)[0];
+  }
+
+  private static String unexpectedType(String rule) {
+    return "'" + typeOf(rule) + "' unexpected";
   }
 
   /** What follows the key; there are no quotes in that. */

@@ -69,6 +69,20 @@ class DraftTest {
   }
 
   @Test
+  void soAreRulesThatBeginWithADomainNameInThePlaceOfTheirType() throws Exception {
+    Draft draft =
+        new Draft(text(zone(ONE, "a.one. A", "name b. A"), zone(OTHER, "c.other. A")), Map.of());
+    String complaint =
+        complaint(draft.text(), "a.one. A").get(1).replace(": no", ": 'a.one.' unexpected");
+
+    assertThat(draft.leaveOut(Path.of("/c"), List.of(complaint))).isTrue();
+
+    assertThat(draft.refused().rules())
+        .isEqualTo(Map.of(ONE, "'a.one.' unexpected", OTHER, "'c.other.' unexpected"));
+    assertThat(draft.text()).contains("\n    grant \"client\" name b. A;\n");
+  }
+
+  @Test
   void aZoneThatNamedRefusesForAnotherReasonIsLeftOutAndTheOthersAreServed() {
     Draft draft = new Draft(text(zone(ONE), zone(OTHER)), Map.of());
     String before = draft.text();

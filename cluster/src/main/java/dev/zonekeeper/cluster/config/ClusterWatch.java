@@ -8,9 +8,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -24,6 +28,8 @@ public final class ClusterWatch implements ClusterSource {
 
   /** In this time a person may have saved one file, and then another. */
   private static final Duration ABSENCE = Duration.ofSeconds(5);
+
+  private static final String ANY_ID = "";
 
   private final Duration absence;
   private volatile Set<Name> wentUnseen = Set.of();
@@ -52,8 +58,7 @@ public final class ClusterWatch implements ClusterSource {
             List.of(),
             this::read,
             cluster -> cluster.keys().stream().map(ClusterFile.Key::file).toList(),
-            () ->
-                lastGood(file).filter(_ -> !ConfigWatch.fingerprint(copy(file)).equals(olderCopy)));
+            () -> missed(file));
     this.every = every;
     this.earlierAddresses = file.resolveSibling(file.getFileName() + ".addresses");
   }
@@ -91,15 +96,37 @@ public final class ClusterWatch implements ClusterSource {
     return good;
   }
 
-  /** Who stood still knows as little as who starts: the file may be a cut one, half mended. */
+  private Optional<ClusterFile> missed(Path file) {
+    Optional<ClusterFile> good =
+        lastGood(file).filter(_ -> !ConfigWatch.fingerprint(copy(file)).equals(olderCopy));
+    good.ifPresent(this::noteWhatWentUnseen);
+    return good;
+  }
+
+  /**
+   * Who stood still knows as little as who starts: the file may be a cut one, half mended. A zone
+   * that it has lost or replaced meanwhile is in doubt until it says something else of that zone.
+   */
   private void noteWhatWentUnseen(ClusterFile next) {
-    Set<Name> zones = new HashSet<>(wentUnseen);
-    boolean isFirst = file == null;
-    if (!isFirst && file.sinceLookBefore().compareTo(absence) > 0) {
-      current().zones().forEach(zone -> zones.add(zone.name()));
+    if (file == null) {
+      return; // the first content
     }
-    next.zones().forEach(zone -> zones.remove(zone.name()));
+    Map<Name, String> before = ids(current());
+    Map<Name, String> now = ids(next);
+    Predicate<Name> isOther = zone -> !Objects.equals(before.get(zone), now.get(zone));
+    Set<Name> zones = new HashSet<>(wentUnseen);
+    zones.removeIf(isOther);
+    if (file.sinceLookBefore().compareTo(absence) > 0) {
+      before.keySet().stream()
+          .filter(zone -> isOther.test(zone) && !ANY_ID.equals(now.get(zone)))
+          .forEach(zones::add);
+    }
     wentUnseen = Set.copyOf(zones);
+  }
+
+  private static Map<Name, String> ids(ClusterFile cluster) {
+    return cluster.zones().stream()
+        .collect(Collectors.toMap(ClusterFile.Zone::name, zone -> zone.id().orElse(ANY_ID)));
   }
 
   @Override

@@ -16,10 +16,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 
 class ClusterWatchTest {
   private static final Duration OFTEN = Duration.ofMillis(1);
+  private static final Name ZONE = Name.fromConstantString("a.");
 
   @TempDir private Path folder;
 
@@ -106,28 +109,33 @@ class ClusterWatchTest {
     follower.join();
   }
 
-  @Test
-  void aZoneThatLeftTheFileWhileNobodyLookedMayHaveDoneSoByMistake() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void aZoneThatLeftTheFileWhileNobodyLookedMayHaveDoneSoByMistake(
+      boolean isReplaced, boolean hasTypo) throws Exception {
     Path file = folder.resolve("cluster.json");
-    Name name = Name.fromConstantString("a.");
-    ClusterFile with =
-        cluster("one")
-            .withZones(
-                List.of(new ClusterFile.Zone(Optional.empty(), name, Optional.empty(), List.of())));
-    with.write(file);
+    withZone(Optional.of("first")).write(file);
     ClusterWatch watch = new ClusterWatch(file, OFTEN, Duration.ZERO);
+    ClusterWatch.edit(file, _ -> isReplaced ? withZone(Optional.of("other")) : cluster("one"));
+    if (hasTypo) {
+      Files.writeString(file, "{");
+    }
+
     BlockingQueue<ClusterFile> heard = new LinkedBlockingQueue<>();
     Thread follower = Thread.ofVirtual().start(() -> follow(watch, heard));
-
-    cluster("one").write(file);
     assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
-    assertThat(watch.lackedByMistake()).containsExactly(name);
+    assertThat(watch.lackedByMistake()).containsExactly(ZONE);
 
-    with.write(file);
+    withZone(Optional.empty()).write(file);
     assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
     assertThat(watch.lackedByMistake()).isEmpty();
     follower.interrupt();
     follower.join();
+  }
+
+  private static ClusterFile withZone(Optional<String> id) {
+    return cluster("one")
+        .withZones(List.of(new ClusterFile.Zone(id, ZONE, Optional.empty(), List.of())));
   }
 
   private static void follow(ClusterWatch watch, BlockingQueue<ClusterFile> heard) {
