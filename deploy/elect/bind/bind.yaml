@@ -59,6 +59,7 @@ data:
   zones: |
     set -euo pipefail
     ulimit -c 0 # or each later term would copy it
+    umask 002   # the next leader may be another user of the group
     volume=/var/lib/named
     # By a program that tells an error from an empty folder.
     look() {

@@ -78,6 +78,19 @@ class PodRolesTest {
   }
 
   @Test
+  void a_replica_takes_part_when_it_has_labelled_its_pod() throws IOException {
+    PodRoles late = roles("late");
+    late.follows("a leads");
+    await().until(() -> !said.isEmpty());
+    assertThat(late.isSetUp()).isFalse();
+
+    pods.create("late");
+
+    await().until(late::isSetUp);
+    assertThat(pods.role("late")).isEqualTo("standby");
+  }
+
+  @Test
   void an_old_leader_is_found_among_more_pods_than_are_read_at_once() throws IOException {
     for (int i = 0; i < 50; i++) {
       pods.create("b" + i, Map.of("role", "standby"));

@@ -98,9 +98,9 @@ public final class Candidate {
     return term.map(Term::standing).orElseGet(() -> new Standing(false, why));
   }
 
-  /** Whether it has ever seen the lease: its name, the account and the way there are right. */
+  /** Whether it has seen the lease, and all else that says who may lead. */
   boolean takesPart() {
-    return seen.isPresent();
+    return seen.isPresent() && around.nomination().isSetUp();
   }
 
   /** Does what is due. */

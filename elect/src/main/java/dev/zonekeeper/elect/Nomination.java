@@ -21,10 +21,20 @@ public interface Nomination {
     return false;
   }
 
+  /** Whether this replica has got at what this goes by, whatever that says. */
+  default boolean isSetUp() {
+    return true;
+  }
+
   /** Who may lead by this and by the other. */
   default Nomination and(Nomination other) {
     Nomination first = this;
     return new Nomination() {
+      @Override
+      public boolean isSetUp() {
+        return first.isSetUp() && other.isSetUp();
+      }
+
       @Override
       public boolean excludes(String name) {
         return first.excludes(name) || other.excludes(name);

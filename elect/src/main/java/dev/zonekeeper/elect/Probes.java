@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 /**
  * {@code /readyz/leader} over HTTP: 200 where the program leads, 503 elsewhere, with the reason. A
  * process that stands still does not answer, which a file would. {@code /readyz/candidate}: 200
- * once this replica has seen the lease.
+ * once this replica takes part.
  */
 final class Probes implements AutoCloseable {
   private final HttpServer server;

@@ -69,6 +69,11 @@ public final class ByHand implements Nomination, AutoCloseable {
     return watched.isKnown() && watched.latest().filter(it -> chosen(it).equals(name)).isEmpty();
   }
 
+  @Override
+  public boolean isSetUp() {
+    return watched.isKnown();
+  }
+
   private String chosen(Json object) {
     return object.get("data").get(key).text().strip();
   }

@@ -79,7 +79,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private Optional<String> uid = Optional.empty();
 
   /** Its pod was of this election, whoever has taken the annotations off since. */
-  private boolean isLabelOurs;
+  private volatile boolean isLabelOurs;
 
   private int conflicts;
   private int outages;
@@ -173,7 +173,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
-      isLabelOurs |= isOurs(pod);
+      if (isOurs(pod)) {
+        isLabelOurs = true;
+      }
       objection = isLabelOurs ? Optional.empty() : foreignLabel(pod).map(this::inWords);
       if (objection.isPresent()) {
         throw new IOException(objection.get());
@@ -269,6 +271,11 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   @Override
   public Optional<String> objectionAfterAsking() {
     return objection.or(own::objectionAfterAsking);
+  }
+
+  @Override
+  public boolean isSetUp() {
+    return isLabelOurs;
   }
 
   /** No next leader comes to take the label from one that is cut off. */
@@ -428,7 +435,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             "annotations",
             annotations);
     api.patchMetadata(pods + "/" + pod.get("name").text(), Map.of("metadata", metadata));
-    isLabelOurs |= pod.get("name").text().equals(self);
+    if (pod.get("name").text().equals(self)) {
+      isLabelOurs = true;
+    }
   }
 
   /** Returns when the last word is said, or after a second. */
