@@ -8,13 +8,13 @@ import dev.zonekeeper.agent.named.LoadErrors;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
+import dev.zonekeeper.agent.named.Refused;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -279,16 +279,12 @@ final class NamedKeeper {
   /**
    * Asks whether named would serve this, in either role.
    *
-   * @return the zones of which it refuses anything, and why
+   * @return what it would do without
    * @throws BadConfiguration it refuses all of it
    */
-  Map<Name, String> refused(ZonePlan candidate)
-      throws IOException, BadConfiguration, InterruptedException {
-    Map<Name, String> refused = new HashMap<>();
-    for (ZoneRole each : List.of(ZoneRole.SECONDARY, ZoneRole.PRIMARY)) {
-      refused.putAll(server.prepare(each, candidate.serving()).all());
-    }
-    return refused;
+  Refused refused(ZonePlan candidate) throws IOException, BadConfiguration, InterruptedException {
+    Refused asSecondary = server.prepare(ZoneRole.SECONDARY, candidate.serving()); // has no rules
+    return server.prepare(ZoneRole.PRIMARY, candidate.serving()).andZonesOf(asSecondary);
   }
 
   /** Has the other role's configuration checked, so that a change of role need not wait for it. */

@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.agent.named.Refused;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -19,7 +21,8 @@ import org.xbill.DNS.Name;
 final class RefusedZones {
   private static final Logger LOG = LoggerFactory.getLogger(RefusedZones.class);
 
-  private record Refusal(ClusterFile.Zone zone, ZoneSpec rights, String why) {
+  private record Refusal(
+      ClusterFile.Zone zone, ZoneSpec rights, String why, Predicate<Name> isSpared) {
     /** Whether the file still asks for just that. */
     boolean isOf(Wish wish) {
       return zone.equals(wish.zones().get(zone.name()))
@@ -37,12 +40,22 @@ final class RefusedZones {
   }
 
   void add(Name zone, String why, Wish wish) {
+    add(zone, why, wish, _ -> false);
+  }
+
+  private void add(Name zone, String why, Wish wish, Predicate<Name> isSpared) {
     LOG.error("zone {} is not what the cluster file asks for: {}", zone, why);
-    refused.put(zone, new Refusal(wish.zones().get(zone), wish.rights().get(zone), why));
+    refused.put(zone, new Refusal(wish.zones().get(zone), wish.rights().get(zone), why, isSpared));
   }
 
   boolean contains(Name zone) {
     return refused.containsKey(zone);
+  }
+
+  /** Whether what is refused of this wish for that zone are the rules of other keys. */
+  Predicate<Name> sparedKeys(Name zone, Wish wish) {
+    Refusal refusal = refused.get(zone);
+    return refusal != null && refusal.isOf(wish) ? refusal.isSpared : _ -> false;
   }
 
   void forgetAll() {
@@ -60,12 +73,17 @@ final class RefusedZones {
     if (changes.isEmpty()) {
       return changes;
     }
-    Map<Name, String> no = named.refused(parts.plan(now.with(changes), wish.file()));
+    Refused verdict = named.refused(parts.plan(now.with(changes), wish.file()));
+    Map<Name, String> no = verdict.all();
     no.entrySet().removeAll(named.refusedRules().entrySet()); // it does without them already
     List<CatalogZone> accepted = new ArrayList<>();
     for (CatalogZone change : changes) {
       if (no.containsKey(change.name())) {
-        add(change.name(), "named refuses it: " + no.get(change.name()), wish);
+        add(
+            change.name(),
+            "named refuses it: " + no.get(change.name()),
+            wish,
+            key -> verdict.spares(change.name(), key));
       } else {
         accepted.add(change);
       }

@@ -233,7 +233,7 @@ final class Wishes {
             .collect(Collectors.toSet());
     long most = ZoneMemory.mostRights(Runtime.getRuntime().maxMemory());
     if (wish.numberOfRights() > most) {
-      catalog.become(now, now.with(fewerRights(now, wish, _ -> true)));
+      catalog.become(now, now.with(someRights(now, wish, _ -> true)));
       throw new NotMeant(
           "the cluster file asks for %d rights of keys in zones, and %s has memory for %d; a key that may transfer counts for each zone, and a right for each 80 characters"
               .formatted(wish.numberOfRights(), parts.name(), most));
@@ -276,9 +276,7 @@ final class Wishes {
     return catalog.become(gone, gone.settled(catalog.epoch()));
   }
 
-  /**
-   * The zones whose rights change. Where new ones are refused, those that end do so all the same.
-   */
+  /** The zones whose rights change. */
   private List<CatalogZone> otherRights(Catalog now, Wish wish)
       throws IOException, BadConfiguration, InterruptedException {
     List<CatalogZone> wished =
@@ -291,25 +289,32 @@ final class Wishes {
       }
     }
     List<CatalogZone> next = new ArrayList<>(refused.takenByNamed(now, changed, wish));
-    next.addAll(fewerRights(now, wish, refused::contains));
+    next.addAll(someRights(now, wish, refused::contains));
     if (!next.isEmpty()) {
       LOG.info("changing the rights in {} zone(s)", next.size());
     }
     return next;
   }
 
-  /** Those of these zones in which rights end, without them. */
-  private static List<CatalogZone> fewerRights(Catalog now, Wish wish, Predicate<Name> these) {
-    List<CatalogZone> fewer = new ArrayList<>();
+  /**
+   * What can be done in zones that do not get all that is wished for: rights end, and one key's
+   * mistake is not another's.
+   */
+  private List<CatalogZone> someRights(Catalog now, Wish wish, Predicate<Name> these) {
+    List<CatalogZone> changed = new ArrayList<>();
     for (CatalogZone zone : now.zones().values()) {
       if (wish.isFor(zone.spec()) && these.test(zone.name())) {
-        ZoneSpec less = zone.spec().withoutRightsThatEnd(wish.rights().get(zone.name()));
-        if (!less.hasRightsOf(zone.spec())) {
-          fewer.add(zone.with(less));
+        ZoneSpec wished = wish.rights().get(zone.name());
+        ZoneSpec next =
+            zone.spec()
+                .withoutRightsThatEnd(wished)
+                .withRightsOf(wished, refused.sparedKeys(zone.name(), wish));
+        if (!next.hasRightsOf(zone.spec())) {
+          changed.add(zone.with(next));
         }
       }
     }
-    return fewer;
+    return changed;
   }
 
   private static List<Name> some(Set<Name> zones) {

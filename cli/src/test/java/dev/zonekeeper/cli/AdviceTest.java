@@ -98,6 +98,12 @@ class AdviceTest {
   }
 
   @Test
+  void it_names_one_that_is_in_sync_and_missing_from_the_cluster_file() {
+    assertThat(lossAtFirst(Set.of(new MemberId("forgotten", "a-disk")), having(FIRST, Map.of())))
+        .startsWith("forgotten had all that was acknowledged");
+  }
+
+  @Test
   void who_is_in_sync_itself_loses_nothing_with_one_that_is_down() {
     assertThat(
             lossAtFirst(

@@ -19,12 +19,12 @@ public final class Loss {
     if (!chosen.healthy()) {
       return leader + " does not say what it has";
     }
-    List<String> losses =
+    Stream<String> ofMembers =
         status.members().stream()
             .filter(other -> !other.equals(chosen))
             .flatMap(other -> Stream.of(more(other, chosen), untold(status, other, chosen)))
-            .flatMap(Optional::stream)
-            .toList();
+            .flatMap(Optional::stream);
+    List<String> losses = Stream.concat(ofMembers, unasked(status, chosen)).toList();
     return losses.isEmpty()
         ? "no member is known to have more than " + leader
         : String.join("; ", losses);
@@ -69,6 +69,15 @@ public final class Loss {
                 other.answers() && !status.isInSync(other)
                     ? "has lost its data"
                     : "does not say what that is"));
+  }
+
+  private static Stream<String> unasked(ClusterStatus status, MemberStatus chosen) {
+    return status.inSync().stream()
+        .filter(_ -> !status.isInSync(chosen))
+        .filter(name -> status.members().stream().noneMatch(one -> one.name().equals(name)))
+        .map(name ->
+            "%s had all that was acknowledged since %s was last in sync, and the cluster file does not name it"
+                .formatted(name, chosen.name()));
   }
 
   private static String some(List<String> zones) {

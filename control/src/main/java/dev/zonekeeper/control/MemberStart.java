@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ public final class MemberStart {
    * Starts the agents of those whose agent does not run.
    *
    * @throws OperationFailed refused: a port is taken, or the cluster is another user's. None was
-   *     started
+   *     started. Also if a member's own file cannot be used; the others are started then
    */
   public void start(List<ClusterFolder.MemberFolder> members) throws IOException, OperationFailed {
     checkUser();
@@ -71,14 +72,38 @@ public final class MemberStart {
         down.add(member);
       }
     }
-    for (ClusterFolder.MemberFolder member : down) {
-      new MemberProcess(member).killBoth();
-      Ports.awaitFree(member.settings());
+    List<String> wrong = new ArrayList<>();
+    for (ClusterFolder.MemberFolder member : List.copyOf(down)) {
+      Optional<String> mistake = mistakeIn(member);
+      if (mistake.isPresent()) {
+        wrong.add(member.member() + " is not started: " + mistake.get());
+        down.remove(member);
+      } else {
+        new MemberProcess(member).killBoth();
+        Ports.awaitFree(member.settings());
+      }
     }
     List<String> command = new ArrayList<>(agentCommand);
     command.add(1, "-Xmx" + ZoneMemory.heapMib(folder.inForce().zones().size()) + "m");
     for (ClusterFolder.MemberFolder member : down) {
       started.put(member.member(), new MemberProcess(member).start(command));
+    }
+    if (!wrong.isEmpty()) {
+      String why = String.join("; ", wrong);
+      throw down.isEmpty()
+          ? OperationFailed.refused(why)
+          : OperationFailed.notDone(why + "; the others are started");
+    }
+  }
+
+  private static Optional<String> mistakeIn(ClusterFolder.MemberFolder member) throws IOException {
+    try {
+      var _ = member.settings();
+      return Optional.empty();
+    } catch (NoSuchFileException missing) {
+      return Optional.of(missing.getFile() + ": no such file");
+    } catch (OperationFailed wrong) {
+      return Optional.of(wrong.getMessage());
     }
   }
 

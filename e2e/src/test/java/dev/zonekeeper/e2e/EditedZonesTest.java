@@ -75,6 +75,40 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     }
   }
 
+  @Test
+  void one_keys_misspelt_rule_does_not_keep_another_from_its_rights() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    Path file = cluster.dir().resolve("cluster.json");
+    String before = Files.readString(file);
+    TsigKey.generate("careless", new SecureRandom()).write(folder.resolve("careless"));
+    try {
+      LocalCluster.edit(file, whole -> whole.withArray("/keys/0/grants").removeAll());
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> write(leaderAddress(), "no").equals("REFUSED"));
+
+      LocalCluster.edit(
+          file,
+          whole -> {
+            whole
+                .withArray("/keys/0/grants")
+                .addObject()
+                .put("zone", zone)
+                .put("rule", "zonesub A");
+            ObjectNode other = whole.withArray("keys").addObject().put("name", "careless");
+            other.put("file", folder.resolve("careless").toString()).put("transfer", false);
+            other.withArray("grants").addObject().put("zone", zone).put("rule", "zonesub AAA");
+          });
+
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> write(leaderAddress(), "yes").equals("NOERROR"));
+      assertThat(cluster.zonekeeper("local status").out()).contains("'AAA' is not a valid type");
+    } finally {
+      Files.writeString(file, before);
+    }
+  }
+
   /** A program has written it that knows nothing of zones, or a person in a hurry. */
   @Test
   void a_file_without_its_lists_takes_no_zone_away() throws Exception {

@@ -1,5 +1,6 @@
 package dev.zonekeeper.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,11 +10,12 @@ import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A primary member that was made a secondary keeps no lease any more. */
+/** A primary member that was removed, or made a secondary and keeps no lease any more. */
 final class FormerPrimaryTest {
   @Test
   void it_does_not_vouch_for_one_that_was_away_when_the_lease_is_gone() throws IOException {
@@ -55,6 +57,23 @@ final class FormerPrimaryTest {
       await("it has led, and handed its data over")
           .atMost(LocalCluster.START)
           .until(() -> lease(cluster).primaries().equals(Set.of("primary-0")));
+    }
+  }
+
+  @Test
+  void one_that_an_older_file_still_names_keeps_no_other_from_starting() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      Path file = cluster.dir().resolve("cluster.json");
+      String older = Files.readString(file);
+      cluster.zonekeeper("member remove", "primary-0").expect(0);
+      cluster.down();
+      Files.writeString(file, older);
+
+      assertThat(cluster.zonekeeper("local up").expect(1).err())
+          .contains("primary-0 is not started");
+
+      cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
     }
   }
 

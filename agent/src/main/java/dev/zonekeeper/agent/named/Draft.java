@@ -5,8 +5,10 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.xbill.DNS.Name;
@@ -27,6 +29,7 @@ final class Draft {
   private final Map<String, String> options;
   private final Map<Name, String> rules = new HashMap<>();
   private final Map<Name, String> zones = new HashMap<>();
+  private final Map<Name, Set<Name>> keys = new HashMap<>();
   private String text;
 
   /**
@@ -44,7 +47,7 @@ final class Draft {
   }
 
   Refused refused() {
-    return new Refused(options, rules, zones);
+    return new Refused(options, rules, zones, keys);
   }
 
   /**
@@ -73,7 +76,7 @@ final class Draft {
           isOptionBad = true;
         }
         int start = startOfZone(lines, line);
-        if (start >= 0 && !zoneAt(lines, start).equals(ZoneSpec.CATALOG)) {
+        if (start >= 0 && !nameAt(lines, start).equals(ZoneSpec.CATALOG)) {
           boolean isRule = lines.get(line).startsWith(RULE);
           (isRule ? badRules : badZones).putIfAbsent(isRule ? line : start, parts.group(3));
         }
@@ -81,13 +84,15 @@ final class Draft {
     }
     if (badRules.isEmpty()) {
       badZones.forEach((start, why) -> {
-        zones.put(zoneAt(lines, start), why);
+        zones.put(nameAt(lines, start), why);
         comment(lines, start, lines.subList(start, lines.size()).indexOf(END) + 1);
       });
     }
     Map.copyOf(badRules).forEach((line, why) -> badRules.putAll(sameMistakes(lines, line, why)));
     badRules.forEach((line, why) -> {
-      rules.put(zoneAt(lines, startOfZone(lines, line)), why);
+      Name zone = nameAt(lines, startOfZone(lines, line));
+      rules.put(zone, why);
+      keys.computeIfAbsent(zone, _ -> new HashSet<>()).add(nameAt(lines, line));
       comment(lines, line, 1);
     });
     text = String.join("\n", lines) + "\n";
@@ -141,9 +146,10 @@ final class Draft {
     return start;
   }
 
-  private static Name zoneAt(List<String> lines, int start) {
-    String line = lines.get(start);
-    return ClusterFile.domain(line.substring(ZONE.length(), line.lastIndexOf('"')));
+  /** Of the zone that begins there, or the key of the rule. */
+  private static Name nameAt(List<String> lines, int index) {
+    String line = lines.get(index);
+    return ClusterFile.domain(line.substring(line.indexOf('"') + 1, line.lastIndexOf('"')));
   }
 
   private static void comment(List<String> lines, int first, int count) {

@@ -89,7 +89,8 @@ class DraftTest {
 
     assertThat(draft.leaveOut(Path.of("/c"), complaint(before, "file \"dyn/one"))).isTrue();
 
-    assertThat(draft.refused()).isEqualTo(new Refused(Map.of(), Map.of(), Map.of(ONE, "no")));
+    assertThat(draft.refused())
+        .isEqualTo(new Refused(Map.of(), Map.of(), Map.of(ONE, "no"), Map.of()));
     assertThat(draft.text().lines().filter(line -> !line.startsWith("//")))
         .containsExactlyElementsOf(text(zone(OTHER)).lines().skip(1).toList());
   }

@@ -4,7 +4,9 @@ import dev.zonekeeper.core.ZoneSerials;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
 /**
@@ -57,6 +59,22 @@ public record ZoneSpec(
   /** The same zone with the rights of the other. */
   public ZoneSpec withRightsOf(ZoneSpec other) {
     return new ZoneSpec(zone, id, serials, other.grants, other.transferKeys);
+  }
+
+  /** The same zone, in which those keys have the rights that they have in the other. */
+  public ZoneSpec withRightsOf(ZoneSpec other, Predicate<Name> keys) {
+    return new ZoneSpec(
+        zone,
+        id,
+        serials,
+        Stream.concat(
+                other.grants.stream().filter(grant -> keys.test(grant.key())),
+                grants.stream().filter(grant -> !keys.test(grant.key())))
+            .toList(),
+        Stream.concat(
+                other.transferKeys.stream().filter(keys),
+                transferKeys.stream().filter(keys.negate()))
+            .toList());
   }
 
   /** The same zone without the rights of keys that have none in the other. */

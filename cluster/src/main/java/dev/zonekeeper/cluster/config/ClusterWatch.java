@@ -40,6 +40,9 @@ public final class ClusterWatch implements ClusterSource {
   /** The copy as it was before the last good content was read: it stays so on a full disk. */
   private String olderCopy = "";
 
+  /** It has begun, or stood still, and could not use the file since. */
+  private boolean wasAway = true;
+
   /**
    * Reads the file.
    *
@@ -92,15 +95,22 @@ public final class ClusterWatch implements ClusterSource {
     String before = ConfigWatch.fingerprint(copy(file));
     ClusterFile good = load(file);
     olderCopy = before;
+    noteAbsence();
     noteWhatWentUnseen(good);
+    wasAway = false;
     return good;
   }
 
   private Optional<ClusterFile> missed(Path file) {
     Optional<ClusterFile> good =
         lastGood(file).filter(_ -> !ConfigWatch.fingerprint(copy(file)).equals(olderCopy));
+    noteAbsence();
     good.ifPresent(this::noteWhatWentUnseen);
     return good;
+  }
+
+  private void noteAbsence() {
+    wasAway = wasAway || file.sinceLookBefore().compareTo(absence) > 0;
   }
 
   /**
@@ -116,7 +126,7 @@ public final class ClusterWatch implements ClusterSource {
     Predicate<Name> isOther = zone -> !Objects.equals(before.get(zone), now.get(zone));
     Set<Name> zones = new HashSet<>(wentUnseen);
     zones.removeIf(isOther);
-    if (file.sinceLookBefore().compareTo(absence) > 0) {
+    if (wasAway) {
       before.keySet().stream()
           .filter(zone -> isOther.test(zone) && !ANY_ID.equals(now.get(zone)))
           .forEach(zones::add);

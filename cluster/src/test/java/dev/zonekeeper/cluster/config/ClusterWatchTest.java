@@ -133,6 +133,24 @@ class ClusterWatchTest {
     follower.join();
   }
 
+  @Test
+  void soMayOneThatAFileLacksWhichHadAMistakeAtTheStart() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    ClusterWatch.edit(file, _ -> withZone(Optional.empty()));
+    Files.writeString(file, "{");
+    ClusterWatch watch = new ClusterWatch(file, OFTEN, Duration.ofDays(1));
+    BlockingQueue<ClusterFile> heard = new LinkedBlockingQueue<>();
+    Thread follower = Thread.ofVirtual().start(() -> follow(watch, heard));
+
+    cluster("one").write(file);
+
+    assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
+    assertThat(watch.lackedByMistake()).containsExactly(ZONE);
+    follower.interrupt();
+    follower.join();
+  }
+
   private static ClusterFile withZone(Optional<String> id) {
     return cluster("one")
         .withZones(List.of(new ClusterFile.Zone(id, ZONE, Optional.empty(), List.of())));
