@@ -9,6 +9,8 @@ import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,12 +93,15 @@ final class ClientKeys {
     }
     Map<Name, TsigKey> next = new LinkedHashMap<>();
     Map<Name, String> wrong = new LinkedHashMap<>();
+    KeyFiles files = new KeyFiles();
     for (ClusterFile.Key key : now.keys()) {
       try {
         if (isTaken(key.name())) {
           wrong.put(key.name(), "the cluster has a key of that name for itself");
         } else {
-          next.put(key.name(), read(key));
+          TsigKey found = files.find(key);
+          requireKnown(found.algorithm(), algorithms);
+          next.put(key.name(), found);
         }
       } catch (IOException e) {
         wrong.put(key.name(), e.toString());
@@ -133,14 +138,29 @@ final class ClientKeys {
     return name.equals(OF_THE_AGENT) || readBeside.find(name).isPresent();
   }
 
-  private TsigKey read(ClusterFile.Key key) throws IOException {
-    TsigKey found =
-        TsigKey.read(key.file()).stream()
-            .filter(one -> one.name().equals(key.name()))
-            .findFirst()
-            .orElseThrow(() -> new IOException(key.file() + " has no key of that name"));
-    requireKnown(found.algorithm(), algorithms);
-    return found;
+  /** Each is read once: thousands of keys may be in one, and all updates wait meanwhile. */
+  private static final class KeyFiles {
+    private final Map<Path, Map<Name, TsigKey>> read = new HashMap<>();
+    private final Map<Path, IOException> unusable = new HashMap<>();
+
+    TsigKey find(ClusterFile.Key key) throws IOException {
+      TsigKey found = read.computeIfAbsent(key.file(), this::keysIn).get(key.name());
+      if (found == null) {
+        throw unusable.getOrDefault(
+            key.file(), new IOException(key.file() + " has no key of that name"));
+      }
+      return found;
+    }
+
+    private Map<Name, TsigKey> keysIn(Path file) {
+      Map<Name, TsigKey> all = new HashMap<>();
+      try {
+        TsigKey.read(file).forEach(key -> all.putIfAbsent(key.name(), key));
+      } catch (IOException e) {
+        unusable.put(file, e);
+      }
+      return all;
+    }
   }
 
   /** For one key of an algorithm that it lacks named refuses all of its configuration. */

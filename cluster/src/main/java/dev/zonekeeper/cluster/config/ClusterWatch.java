@@ -145,7 +145,7 @@ public final class ClusterWatch implements ClusterSource {
   }
 
   private static ClusterFile load(Path file) throws IOException, ConfigException {
-    byte[] content = Files.readAllBytes(file);
+    byte[] content = Fields.content(file);
     ClusterFile good = ClusterFile.of(file, content);
     try {
       keep(file, content);
@@ -159,10 +159,10 @@ public final class ClusterWatch implements ClusterSource {
    * All agents write the copy, and one may stand still in the middle of that. A lock would hold up
    * the others: so they take from it what it was about to put in place.
    */
-  private static void keep(Path file, byte[] content) throws IOException {
+  private static void keep(Path file, byte[] content) throws IOException, ConfigException {
     List<Path> earlier = AtomicFile.Replacement.underWay(copy(file));
     try (var replacement = AtomicFile.Replacement.of(copy(file), content, "rw-r--r--")) {
-      if (Arrays.equals(content, Files.readAllBytes(file))) {
+      if (Arrays.equals(content, Fields.content(file))) {
         for (Path overtaken : earlier) {
           Files.deleteIfExists(overtaken);
         }

@@ -3,6 +3,7 @@ package dev.zonekeeper.cluster.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -171,5 +172,17 @@ class ClusterWatchTest {
     assertThatThrownBy(() -> new ClusterWatch(file, OFTEN))
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith(file + ": line 1: ");
+  }
+
+  @Test
+  void aHugeFileInItsPlaceIsAMistakeLikeAnother() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    ClusterWatch.edit(file, _ -> cluster("two"));
+    try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      sparse.setLength(Runtime.getRuntime().maxMemory());
+    }
+
+    assertThat(new ClusterWatch(file, OFTEN).current()).isEqualTo(cluster("two"));
   }
 }
