@@ -44,7 +44,8 @@ final class KeptZones {
     taken.removeAll(leftOver);
     if (Collections.disjoint(taken, asked)) {
       leftOver.addAll(taken);
-    } else if (taken.size() >= FEW && taken.size() > (present.size() - kept.size()) / 2) {
+    } else if (taken.size() >= FEW
+        && taken.size() > present.stream().filter(named::contains).count()) {
       kept.addAll(taken);
     }
     return Set.copyOf(kept);

@@ -37,4 +37,10 @@ final class KeptZonesTest {
     assertThat(after("abcde", "de", "de")).isEmpty();
     assertThat(after("abcde", "e", "de")).isEmpty();
   }
+
+  @Test
+  void nor_do_they_make_most_of_the_others_seem_few() {
+    assertThat(after("abcdefghi", "fghi", "fghi")).isEmpty();
+    assertThat(after("abcdefghi", "i", "fghi")).isEqualTo(zones("fgh"));
+  }
 }
