@@ -76,7 +76,7 @@ final class Term {
     around.hands().lead(number, sent.plus(timing.end()), sent.plus(timing.kill()));
   }
 
-  /** The program is gone, and the lease given back or lost. */
+  /** The program is gone, and the lease given back, lost, or left to run out. */
   boolean isOver() {
     return over;
   }
@@ -221,14 +221,16 @@ final class Term {
       ending = Optional.of(reason);
       around.announcer().follows(reason);
     }
-    over = lost || isGivenBack();
+    boolean leaves = didNotBegin || ended.byItself() || around.hands().endAsked();
+    // Who could not renew it takes it again if it can: a Service still leads here.
+    over = lost || (!leaves && !isValid()) || isGivenBack();
     if (!over) {
       return new Pause(GIVE_BACK_AGAIN);
     }
     if (didNotBegin) {
       return new Done(1);
     }
-    return ended.byItself() || around.hands().endAsked() ? new Done(ended.code()) : Turn.AGAIN_SOON;
+    return leaves ? new Done(ended.code()) : Turn.AGAIN_SOON;
   }
 
   /** Tries to; true, too, after the last attempt. */

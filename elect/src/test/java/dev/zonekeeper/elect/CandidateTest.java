@@ -218,6 +218,21 @@ class CandidateTest {
   }
 
   @Test
+  void also_if_the_outage_ends_just_as_its_program_does() {
+    for (int millis = 8_000; millis < 15_000; millis += 20) {
+      World world = new World(millis, 3);
+      world.haveProgramsEndAtOnce();
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+      World.Replica leader = world.running().getFirst();
+
+      world.outage(Duration.ofMillis(millis));
+      world.run(Duration.ZERO, Duration.ofSeconds(20));
+
+      assertThat(world.running()).as(millis + " ms").containsExactly(leader);
+    }
+  }
+
+  @Test
   void outages_that_come_again_and_again_do_not_keep_the_lease_for_one_that_is_gone() {
     World world = new World(1, 2);
     world.run(Duration.ZERO, Duration.ofSeconds(30));

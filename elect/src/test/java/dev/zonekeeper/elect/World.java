@@ -27,6 +27,7 @@ final class World {
   private Optional<Lease> lease = Optional.empty();
   private boolean storeAway;
   private boolean storeDown;
+  private int slowestEnd = 6_000;
   private boolean peaceful;
   private boolean nextTakerIsDeaf;
   private Optional<String> unheardObjection = Optional.empty();
@@ -97,6 +98,10 @@ final class World {
     storeDown = true;
     run(Duration.ZERO, time);
     storeDown = false;
+  }
+
+  void haveProgramsEndAtOnce() {
+    slowestEnd = 1;
   }
 
   /** What the lease calls the first replica. */
@@ -267,7 +272,7 @@ final class World {
       if (runs()) {
         byItself = false;
         toldAt = Math.min(toldAt, now);
-        endsAt = Math.min(endsAt, now + Math.min(within.toMillis(), random.nextInt(6_000)));
+        endsAt = Math.min(endsAt, now + Math.min(within.toMillis(), random.nextInt(slowestEnd)));
       }
     }
 
