@@ -99,10 +99,11 @@ data:
     named-checkconf -p /etc/cold/named.conf | sed -E '/^\//d; /^\s*listen-on/s/ port [0-9]+//' >.conf # without warnings
     named -g -p 10054 -c "$PWD/.conf" 2>.log &
     while kill -0 $! 2>/dev/null && ! grep -qs ' running$' .log; do sleep 0.2; done
-    kill -KILL $! 2>/dev/null || true
+    kill $! 2>/dev/null || true
     wait
     cat .log
     if ! grep -q ' running$' .log || grep -q 'not loaded due to errors' .log; then exit 1; fi
+    named-checkconf -zj /etc/cold/named.conf # it has written the journals into the files, and only there are records checked
     find . -mindepth 1 -delete
   start: |
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and

@@ -183,6 +183,18 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).out()).contains("journal");
   }
 
+  @Test
+  void nor_with_a_limit_that_a_record_in_the_journal_is_beyond() throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      leader.add("day.example.com 86400 A " + ADDRESS).expect(0);
+      trial().expect(0);
+
+      files.put("named.conf", files.get("named.conf").asText().replace("2147483647", "3600"));
+
+      assertThat(trial().expect(1).out()).contains("max-zone-ttl");
+    }
+  }
+
   private void configure(String more) {
     files.put("named.conf", files.get("named.conf").asText() + more);
   }
