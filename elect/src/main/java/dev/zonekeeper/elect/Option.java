@@ -30,7 +30,10 @@ enum Option {
       "--unready-for",
       "SECONDS",
       "Begin to lead only while the pod is ready, and stop when it was not for this long"),
-  HTTP("--http", "[ADDRESS:]PORT", "Answer GET /readyz/leader: 200 where the leader is"),
+  HTTP(
+      "--http",
+      "[ADDRESS:]PORT",
+      "Answer GET /readyz/leader: 200 where the leader is; /readyz/candidate: 200 once this replica takes part"),
   DIR(
       "--dir",
       "DIR",

@@ -47,6 +47,10 @@ final class Term {
 
   private boolean announced;
   private boolean didNotBegin;
+
+  /** The program was ended for want of a renewal, though the answer to one may have come since. */
+  private boolean ranOut;
+
   private int triesToGiveBack = 2;
   private volatile boolean over;
 
@@ -216,6 +220,7 @@ final class Term {
 
   private Turn end(Ended ended) {
     if (ending.isEmpty()) {
+      ranOut = !ended.byItself();
       String reason = ended.byItself() ? "its program has ended" : "its program was ended in time";
       log.say("leads no more: %s, with exit code %d".formatted(reason, ended.code()));
       ending = Optional.of(reason);
@@ -223,7 +228,7 @@ final class Term {
     }
     boolean leaves = didNotBegin || ended.byItself() || around.hands().endAsked();
     // Who could not renew it takes it again if it can: a Service still leads here.
-    over = lost || (!leaves && !isValid()) || isGivenBack();
+    over = lost || (!leaves && (ranOut || !isValid())) || isGivenBack();
     if (!over) {
       return new Pause(GIVE_BACK_AGAIN);
     }

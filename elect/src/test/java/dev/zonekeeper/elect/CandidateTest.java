@@ -233,6 +233,23 @@ class CandidateTest {
   }
 
   @Test
+  void also_if_a_renewal_is_answered_just_after_its_program_was_ended() {
+    for (int seed = 0; seed < 100; seed++) {
+      World world = new World(seed, 3);
+      world.haveProgramsEndAtOnce();
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+      World.Replica leader = world.running().getFirst();
+      long term = world.term();
+
+      world.answerLate(Duration.ofMillis(8_500));
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+
+      assertThat(world.term()).isGreaterThan(term);
+      assertThat(world.running()).as("seed " + seed).containsExactly(leader);
+    }
+  }
+
+  @Test
   void outages_that_come_again_and_again_do_not_keep_the_lease_for_one_that_is_gone() {
     World world = new World(1, 2);
     world.run(Duration.ZERO, Duration.ofSeconds(30));

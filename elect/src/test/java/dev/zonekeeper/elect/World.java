@@ -28,6 +28,7 @@ final class World {
   private boolean storeAway;
   private boolean storeDown;
   private int slowestEnd = 6_000;
+  private long nextAnswerTakes;
   private boolean peaceful;
   private boolean nextTakerIsDeaf;
   private Optional<String> unheardObjection = Optional.empty();
@@ -98,6 +99,11 @@ final class World {
     storeDown = true;
     run(Duration.ZERO, time);
     storeDown = false;
+  }
+
+  /** The next write arrives at once, and its answer after so long. */
+  void answerLate(Duration time) {
+    nextAnswerTakes = time.toMillis();
   }
 
   void haveProgramsEndAtOnce() {
@@ -195,7 +201,7 @@ final class World {
     private long term;
     private long began = -1;
     private long endsAt = Long.MAX_VALUE;
-    private long toldAt = Long.MAX_VALUE;
+    private long deadline;
     private long killAt;
     private boolean byItself;
 
@@ -261,9 +267,11 @@ final class World {
         began = now;
         boolean brief = !peaceful && random.nextInt(10) == 0;
         endsAt = brief ? now + random.nextInt(60_000) : Long.MAX_VALUE;
-        toldAt = Long.MAX_VALUE;
         byItself = true;
+      } else if (now >= deadline) {
+        end(kill.minus(end)); // the renewal comes too late
       }
+      deadline = end.toMillis() - clockSkew;
       killAt = kill.toMillis() - clockSkew;
     }
 
@@ -271,7 +279,6 @@ final class World {
     public void end(Duration within) {
       if (runs()) {
         byItself = false;
-        toldAt = Math.min(toldAt, now);
         endsAt = Math.min(endsAt, now + Math.min(within.toMillis(), random.nextInt(slowestEnd)));
       }
     }
@@ -332,6 +339,9 @@ final class World {
       } else {
         result = new Conflict(read());
       }
+      long answered = now + nextAnswerTakes;
+      nextAnswerTakes = 0;
+      runUntil(answered);
       delay();
       if (lost || deaf) {
         throw new IOException("its answer does not come back");
