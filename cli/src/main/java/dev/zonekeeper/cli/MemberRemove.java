@@ -33,11 +33,12 @@ final class MemberRemove implements Callable<Integer> {
     if (!(place instanceof ClusterFolder folder)) {
       throw OperationFailed.refused(Scaling.toRemove(place.cluster(), place.named(name)));
     }
-    terminal
-        .out()
-        .printf(
-            "%s is no member any more; what it had is in %s%n",
-            name, new MemberRemoval(folder, terminal, terminal.clock()).remove(name));
+    String rest =
+        new MemberRemoval(folder, terminal, terminal.clock())
+            .remove(name)
+            .map(aside -> "what it had is in " + aside)
+            .orElse("it had no folder");
+    terminal.out().printf("%s is no member any more; %s%n", name, rest);
     return 0;
   }
 }

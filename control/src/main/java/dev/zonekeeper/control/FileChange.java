@@ -83,16 +83,23 @@ final class FileChange {
 
   private void make(ClusterFile.Edit edit, ClusterFile.Edit undo, Collection<String> zones)
       throws IOException, OperationFailed {
-    if (!new StatusReader(place).read().isDown()) {
+    ClusterStatus before = new StatusReader(place).read();
+    if (!before.isDown()) {
       awaitLeader();
     }
     place.edit(edit);
     ClusterStatus done = awaitDone();
     for (String zone : zones) {
       String why = done.refused().get(zone);
-      if (why != null && makesZone && done.servedAllTheSame().contains(zone)) {
+      if (why == null) {
+        continue;
+      }
+      boolean isServed = done.servedAllTheSame().contains(zone);
+      if (isServed && makesZone) {
         throw OperationFailed.notDone("zone %s is served, and stays; but %s".formatted(zone, why));
-      } else if (why != null) {
+      }
+      boolean isOfAnotherKey = isServed && why.equals(before.refused().get(zone));
+      if (!isOfAnotherKey) {
         takeBack(undo);
         throw OperationFailed.refused("zone " + zone + ": " + why);
       }

@@ -37,10 +37,10 @@ public final class MemberRemoval {
    * Removes the member, be it up or down. If it leads it hands over first. Returns when nobody
    * counts on it any more and it is stopped.
    *
-   * @return where its folder is now
+   * @return where its folder is now; empty if it had none
    * @throws OperationFailed refused: there is no such member, or too few would be left
    */
-  public Path remove(String name) throws IOException, OperationFailed {
+  public Optional<Path> remove(String name) throws IOException, OperationFailed {
     if (isHalfRemoved(name)) {
       new Waiting(progress, clock).until(() -> stillCounts(folder.lease(), name), LEFT);
     } else {
@@ -49,7 +49,9 @@ public final class MemberRemoval {
     MemberProcess process = new MemberProcess(folder.member(name));
     process.stop();
     process.checkStopped();
-    return putAside(name);
+    return Files.exists(folder.member(name).root())
+        ? Optional.of(putAside(name))
+        : Optional.empty();
   }
 
   /** Whether a command like this one was interrupted. */

@@ -43,7 +43,11 @@ record NewMember(
     ClusterFile cluster = folder.cluster();
     String chosen =
         name.isPresent() ? checked(cluster, name.get()) : nextName(folder, cluster, kind);
-    ClusterFile.Member like = cluster.members().getFirst();
+    ClusterFile.Member like =
+        cluster.members().stream()
+            .filter(other -> Files.exists(folder.member(other.name()).agentFile()))
+            .findFirst()
+            .orElse(cluster.members().getFirst());
     List<InetAddress> at =
         like.everywhere(ClusterFile.Member::dns).stream()
             .map(InetSocketAddress::getAddress)

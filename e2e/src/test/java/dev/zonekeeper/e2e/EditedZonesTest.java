@@ -104,6 +104,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
           .atMost(LocalCluster.HEALING)
           .until(() -> write(leaderAddress(), "yes").equals("NOERROR"));
       assertThat(cluster.zonekeeper("local status").out()).contains("'AAA' is not a valid type");
+      cluster.zonekeeper("key add", "careful", "--zone", zone).expect(0);
     } finally {
       Files.writeString(file, before);
     }

@@ -61,7 +61,8 @@ final class FormerPrimaryTest {
   }
 
   @Test
-  void one_that_an_older_file_still_names_keeps_no_other_from_starting() throws IOException {
+  void one_that_an_older_file_still_names_keeps_no_other_from_starting_and_can_be_replaced()
+      throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
       Path file = cluster.dir().resolve("cluster.json");
@@ -74,6 +75,8 @@ final class FormerPrimaryTest {
           .contains("primary-0 is not started");
 
       cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
+      cluster.zonekeeper("member add").expect(0);
+      cluster.zonekeeper("member remove", "primary-0").expect(0);
     }
   }
 

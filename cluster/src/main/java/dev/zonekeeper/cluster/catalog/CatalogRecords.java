@@ -157,9 +157,12 @@ final class CatalogRecords {
         switch (record.getName().getLabelString(1)) {
           case GRANT -> {
             String[] words = value.split(" ", 2);
+            // In the middle of a change the old right of a number is there beside the new one.
             grants
                 .computeIfAbsent(label, l -> new TreeMap<>())
-                .put(record.getName().getLabelString(0), new Grant(name(words[0]), words[1]));
+                .put(
+                    record.getName().getLabelString(0) + " " + value,
+                    new Grant(name(words[0]), words[1]));
           }
           case TRANSFER ->
               transferKeys.computeIfAbsent(label, l -> new LinkedHashSet<>()).add(name(value));

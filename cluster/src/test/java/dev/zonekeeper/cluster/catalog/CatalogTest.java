@@ -178,6 +178,24 @@ class CatalogTest {
   }
 
   @Test
+  void aRightThatGetsAnotherNumberHoldsAfterEachPartOfTheChange() {
+    Name key = Name.fromConstantString("key.");
+    List<Grant> all =
+        IntStream.range(0, 2_000).mapToObj(i -> new Grant(key, "name h" + i + ". A")).toList();
+    List<Grant> staying = all.subList(1, all.size());
+    CatalogZone before = new CatalogZone(new ZoneSpec(ORG, all, List.of()), Stage.SERVED);
+    CatalogZone after = before.with(new ZoneSpec(ORG, staying, List.of()));
+    Set<Record> zone = new HashSet<>(CatalogRecords.of(before));
+
+    for (var change : Catalog.of(List.of(before)).changesTo(Catalog.of(List.of(after)))) {
+      zone.removeAll(change.removed());
+      zone.addAll(change.added());
+
+      assertThat(Catalog.read(List.copyOf(zone)).specs().getFirst().grants()).containsAll(staying);
+    }
+  }
+
+  @Test
   void ofAZoneThatIsGoneItsLastSerialRemains() {
     Catalog served = Catalog.of(List.of(zone(ORG, 30916, Stage.SERVED)));
     Catalog gone = served.with(Stage.GONE, Set.of(ORG));
