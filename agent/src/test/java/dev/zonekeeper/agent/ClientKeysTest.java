@@ -79,6 +79,25 @@ class ClientKeysTest {
   }
 
   @Test
+  void ofAFileWithSeveralKeysOnlyThoseCountThatAreAskedFor() throws Exception {
+    TsigKey alice = written("alice", "a");
+    TsigKey bob = written("bob", "b");
+    written("revoked", "c");
+    Path all = Files.createFile(folder.resolve("all"));
+    for (String part : List.of("a", "b", "c")) {
+      Files.writeString(all, Files.readString(all) + Files.readString(folder.resolve(part)));
+    }
+    names("alice", "absent", "bob");
+    file =
+        file.withKeys(
+            file.keys().stream()
+                .map(key -> new ClusterFile.Key(key.name(), all, List.of(), false))
+                .toList());
+
+    assertThat(keys.all()).containsExactly(alice, bob);
+  }
+
+  @Test
   void aKeyWhoseFileIsDamagedLaterStaysWhatItWas() throws Exception {
     TsigKey alice = written("alice", "alice");
     names("alice");
