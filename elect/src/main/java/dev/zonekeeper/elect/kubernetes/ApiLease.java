@@ -66,7 +66,11 @@ public final class ApiLease implements LeaseStore {
     if (outage.isPresent()) {
       throw outage.get();
     }
-    return versioned(watched.isKnown() ? watched.latest() : fetch());
+    Optional<Versioned> now = versioned(watched.isKnown() ? watched.latest() : fetch());
+    if (now.flatMap(it -> it.lease().holder()).isPresent()) {
+      watched.expectWordWithin(timing.retry().multipliedBy(2));
+    }
+    return now;
   }
 
   private Optional<Json> fetch() throws IOException {

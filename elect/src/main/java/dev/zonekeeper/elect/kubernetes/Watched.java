@@ -32,6 +32,7 @@ final class Watched implements Closeable {
   private boolean closed;
   private Optional<InputStream> stream = Optional.empty();
   private long began;
+  private long heard;
 
   /**
    * Watches nothing yet.
@@ -89,6 +90,16 @@ final class Watched implements Closeable {
     }
   }
 
+  /**
+   * Ends a watch that should have told of a change within this time. After packets were lost a
+   * connection may stay silent for as long again, while a new one works.
+   */
+  synchronized void expectWordWithin(Duration time) {
+    if (System.nanoTime() - heard > time.toNanos()) {
+      endWatch();
+    }
+  }
+
   private synchronized void endWatch() {
     stream.ifPresent(open -> {
       try {
@@ -97,6 +108,11 @@ final class Watched implements Closeable {
         // It is not read any more either way.
       }
     });
+    stream = Optional.empty();
+  }
+
+  private synchronized boolean wasEnded() {
+    return stream.isEmpty();
   }
 
   private void run() {
@@ -148,7 +164,11 @@ final class Watched implements Closeable {
     String query =
         "?watch=true&timeoutSeconds=%d&resourceVersion=%s&%s"
             .formatted(atMost.toSeconds(), from, selector);
-    try (InputStream open = opened(api.watch(collection + query));
+    follow(opened(api.watch(collection + query)));
+  }
+
+  private void follow(InputStream open) throws IOException {
+    try (open;
         JsonParser events = Json.FACTORY.createParser(open)) {
       log.works();
       while (true) {
@@ -161,6 +181,10 @@ final class Watched implements Closeable {
           }
         }
       }
+    } catch (IOException e) {
+      if (!wasEnded()) {
+        throw e;
+      }
     }
   }
 
@@ -168,11 +192,15 @@ final class Watched implements Closeable {
   private synchronized InputStream opened(InputStream open) {
     stream = Optional.of(open);
     began = System.nanoTime();
+    heard = began;
     return open;
   }
 
   private void take(Optional<Json> object) {
-    learn(object);
+    synchronized (this) {
+      heard = System.nanoTime();
+      learn(object);
+    }
     onChange.run();
   }
 

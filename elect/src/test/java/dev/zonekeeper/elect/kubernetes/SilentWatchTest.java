@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.zonekeeper.elect.Log;
+import dev.zonekeeper.elect.Timing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With an API server whose watches never say a word, as when its machine has gone. */
-class ByHandTest {
+class SilentWatchTest {
   private static final String PASSWORD = "by-hand";
   private static final Duration TWO_LEASES = Duration.ofSeconds(30);
 
@@ -72,7 +74,12 @@ class ByHandTest {
       return;
     }
     try (exchange) {
-      String list = "{\"metadata\": {}, \"items\": [{\"data\": {\"leader\": \"" + chosen + "\"}}]}";
+      // It passes for a ConfigMap and for a Lease.
+      String list =
+          """
+          {"metadata": {}, "items": [{"data": {"leader": "%s"}, "spec": {"holderIdentity": "%<s"}}]}
+          """
+              .formatted(chosen);
       exchange.getResponseBody().write(list.getBytes(StandardCharsets.UTF_8));
     }
   }
@@ -102,6 +109,23 @@ class ByHandTest {
       assertThat(its.getFirst().join(TWO_LEASES)).isTrue();
 
       assertThat(api.read("/configmaps?all").has("items")).isTrue();
+    }
+  }
+
+  @Test
+  void a_lease_of_whose_renewals_nothing_is_heard_is_read_anew() throws Exception {
+    List<String> said = new CopyOnWriteArrayList<>();
+    Log log = new Log(said::add, InstantSource.system());
+    Timing timing =
+        new Timing(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofMillis(200));
+    try (Api api = api();
+        ApiLease store = new ApiLease(api, "it", "web", timing, log)) {
+      store.awaitChange(TWO_LEASES);
+
+      chosen = "web-1";
+
+      await().atMost(TWO_LEASES).until(() -> store.read().orElseThrow().lease().isHeldBy("web-1"));
+      assertThat(said).isEmpty();
     }
   }
 
