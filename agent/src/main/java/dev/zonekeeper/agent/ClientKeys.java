@@ -155,7 +155,10 @@ final class ClientKeys {
     private Map<Name, TsigKey> keysIn(Path file) {
       Map<Name, TsigKey> all = new HashMap<>();
       try {
-        TsigKey.read(file).forEach(key -> all.putIfAbsent(key.name(), key));
+        TsigKey.read(
+                file,
+                why -> unusable.computeIfAbsent(file, _ -> new IOException(file + ": " + why)))
+            .forEach(key -> all.putIfAbsent(key.name(), key));
       } catch (IOException e) {
         unusable.put(file, e);
       }

@@ -79,12 +79,13 @@ class ClientKeysTest {
   }
 
   @Test
-  void ofAFileWithSeveralKeysOnlyThoseCountThatAreAskedFor() throws Exception {
+  void ofAFileWithSeveralKeysThoseCountThatAreAskedForAndHaveNoMistake() throws Exception {
     TsigKey alice = written("alice", "a");
     TsigKey bob = written("bob", "b");
     written("revoked", "c");
+    Files.writeString(folder.resolve("typo"), "key absent { algorithm hmac-sha265;\n");
     Path all = Files.createFile(folder.resolve("all"));
-    for (String part : List.of("a", "b", "c")) {
+    for (String part : List.of("a", "typo", "b", "c")) {
       Files.writeString(all, Files.readString(all) + Files.readString(folder.resolve(part)));
     }
     names("alice", "absent", "bob");

@@ -47,7 +47,7 @@ public final class KeyRemoval {
   /** Members may know a key yet whose file is gone; without it nobody can try whether they do. */
   private static Optional<TsigKey> content(ClusterFile.Key key) {
     try {
-      return TsigKey.read(key.file()).stream()
+      return TsigKey.read(key.file(), _ -> {}).stream()
           .filter(one -> one.name().equals(key.name()))
           .findFirst();
     } catch (IOException gone) {

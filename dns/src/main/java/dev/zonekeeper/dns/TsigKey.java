@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
@@ -89,6 +90,17 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
    *     what
    */
   public static List<TsigKey> read(Path file) throws IOException {
+    return read(file, TsigKey::refuse);
+  }
+
+  /**
+   * The keys of a file that several clients may share: after a mistake it is read on from the next
+   * key.
+   *
+   * @param onMistake told of each, in words
+   * @throws IOException the file cannot be read, is larger than 256 KiB, or ends in a comment
+   */
+  public static List<TsigKey> read(Path file, Consumer<String> onMistake) throws IOException {
     BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
     if (!found.isRegularFile() || found.size() > MOST_FILE_BYTES) {
       throw new IOException(
@@ -96,7 +108,7 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
               .formatted(file, MOST_FILE_BYTES >> 10));
     }
     try {
-      return parse(Files.readString(file, StandardCharsets.UTF_8));
+      return new Parser(Files.readString(file, StandardCharsets.UTF_8)).keys(onMistake);
     } catch (IllegalArgumentException e) {
       throw new IOException(file + ": " + e.getMessage(), e);
     }
@@ -108,7 +120,11 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
    * @throws IllegalArgumentException it says something else than keys: the message says what
    */
   public static List<TsigKey> parse(String text) {
-    return new Parser(text).keys();
+    return new Parser(text).keys(TsigKey::refuse);
+  }
+
+  private static void refuse(String mistake) {
+    throw new IllegalArgumentException(mistake);
   }
 
   /** Writes a file with this key alone, readable by its owner only, replaced as a whole. */
@@ -219,10 +235,19 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
       return match.group().startsWith("\"") ? Matcher.quoteReplacement(match.group()) : " ";
     }
 
-    List<TsigKey> keys() {
+    List<TsigKey> keys(Consumer<String> onMistake) {
       List<TsigKey> keys = new ArrayList<>();
       while (at < tokens.size()) {
-        keys.add(key());
+        int start = at;
+        try {
+          keys.add(key());
+        } catch (IllegalArgumentException wrong) {
+          onMistake.accept(wrong.getMessage());
+          at = start + 1;
+          while (at < tokens.size() && !peeked().equals("key")) {
+            at++;
+          }
+        }
       }
       return List.copyOf(keys);
     }

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * The configuration files of one named. A configuration is rendered into {@code named.conf.primary}
@@ -21,6 +22,9 @@ import java.util.Map;
  * named.conf} when it is wanted: what was checked before is not checked again.
  */
 final class ConfigStore {
+  /** named-checkconf tells one mistake of syntax at a time. For so many others have to wait. */
+  private static final int ROUNDS_IN_ONE_GO = 10;
+
   private final NamedSettings settings;
   private final Checkconf checkconf;
   private final Map<ZoneRole, Checked> checked = new EnumMap<>(ZoneRole.class);
@@ -42,9 +46,11 @@ final class ConfigStore {
   /**
    * Renders and checks, unless the last of this role was the same.
    *
+   * @param mustGiveWay whether something waits that is more urgent
    * @throws BadConfiguration named-checkconf refuses more than can be left out
+   * @throws IOException also when it has given way
    */
-  Checked check(ZoneRole role, Serving what)
+  Checked check(ZoneRole role, Serving what, BooleanSupplier mustGiveWay)
       throws BadConfiguration, IOException, InterruptedException {
     String text;
     byte[] secrets;
@@ -73,15 +79,18 @@ final class ConfigStore {
     Path file = settings.workDir().resolve(settings.namedConf().getFileName() + suffix);
     Map<String, String> wrong =
         settings.serviceAddresses().isEmpty() ? Map.of() : what.options().refused();
-    Refused refused = write(new Draft(text, wrong), file);
+    Refused refused = write(new Draft(text, wrong), file, mustGiveWay);
     Checked good = new Checked(digest, file, keysFile, what.queryLog().isPresent(), refused);
     checked.put(role, good);
     return good;
   }
 
-  private Refused write(Draft draft, Path file)
+  private Refused write(Draft draft, Path file, BooleanSupplier mustGiveWay)
       throws BadConfiguration, IOException, InterruptedException {
-    while (true) {
+    for (int round = 1; ; round++) {
+      if (round > ROUNDS_IN_ONE_GO && mustGiveWay.getAsBoolean()) {
+        throw new IOException("named finds many mistakes in them, and has other work first");
+      }
       AtomicFile.write(file, draft.text().getBytes(StandardCharsets.UTF_8), "rw-r-----");
       List<String> complaints = checkconf.complaints(file);
       if (complaints.isEmpty()) {

@@ -130,12 +130,14 @@ public final class NameServer implements AutoCloseable {
    *
    * @return what named would do without
    * @throws BadConfiguration named-checkconf refuses it; nothing has changed
+   * @throws IOException also when it has many mistakes, and named is to be started or changed
+   *     meanwhile
    */
   public Refused prepare(ZoneRole role, Serving what)
       throws BadConfiguration, IOException, InterruptedException {
     turn.lockInterruptibly();
     try {
-      return configuration.check(role, what).refused();
+      return configuration.check(role, what, turn::hasQueuedThreads).refused();
     } finally {
       turn.unlock();
     }
@@ -155,7 +157,7 @@ public final class NameServer implements AutoCloseable {
       throws BadConfiguration, IOException, InterruptedException {
     turn.lockInterruptibly();
     try {
-      ConfigStore.Checked wanted = configuration.check(role, what);
+      ConfigStore.Checked wanted = configuration.check(role, what, () -> false);
       staticZones =
           what.zones().stream()
               .filter(ZoneSpec::isStatic)

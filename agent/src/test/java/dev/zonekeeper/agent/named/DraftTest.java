@@ -1,12 +1,18 @@
 package dev.zonekeeper.agent.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +59,25 @@ class DraftTest {
         .content()
         .contains("\n    grant \"client\" name a.one.example. A;\n")
         .contains("\n    grant \"client\" zonesub TXT;\n");
+  }
+
+  @Test
+  void theSearchForThousandsOfMistakesGivesWayToAChangeOfRole() throws Exception {
+    String[] rules =
+        IntStream.range(0, 5_000)
+            .mapToObj(i -> "name " + i + ".0/25.one.example. PTR")
+            .toArray(String[]::new);
+    Serving wished = new Serving(fixture.members, List.of(zone(ONE, rules)), List.of());
+    NameServer server = fixture.server(settings);
+    var search = new FutureTask<>(() -> server.prepare(ZoneRole.PRIMARY, wished));
+    Thread.ofVirtual().start(search);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> Files.exists(settings.workDir().resolve("named.conf.primary")));
+
+    server.apply(ZoneRole.SECONDARY, new Serving(fixture.members, List.of(zone(ONE)), List.of()));
+
+    assertThatThrownBy(search::get).hasMessageContaining("has other work first");
   }
 
   @Test

@@ -258,6 +258,7 @@ public record ClusterFile(
         file,
         () -> {
           ClusterFile next = edit.apply(load(file));
+          JsonRoom.ofAgent(next.zones.size()).check(file, next.toBytes(file));
           next.replace(file);
           return next;
         });

@@ -145,7 +145,7 @@ public final class ClusterWatch implements ClusterSource {
   }
 
   private static ClusterFile load(Path file) throws IOException, ConfigException {
-    byte[] content = Fields.content(file);
+    byte[] content = JsonRoom.OF_THIS_PROCESS.content(file);
     ClusterFile good = ClusterFile.of(file, content);
     try {
       keep(file, content);
@@ -162,7 +162,7 @@ public final class ClusterWatch implements ClusterSource {
   private static void keep(Path file, byte[] content) throws IOException, ConfigException {
     List<Path> earlier = AtomicFile.Replacement.underWay(copy(file));
     try (var replacement = AtomicFile.Replacement.of(copy(file), content, "rw-r--r--")) {
-      if (Arrays.equals(content, Fields.content(file))) {
+      if (Arrays.equals(content, JsonRoom.OF_THIS_PROCESS.content(file))) {
         for (Path overtaken : earlier) {
           Files.deleteIfExists(overtaken);
         }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -206,15 +207,15 @@ public final class ConfigWatch<T> {
 
   private Loaded<T> withKeys(T content) {
     List<TsigKey> keys = new ArrayList<>();
-    Optional<String> leftOut = Optional.empty();
+    AtomicReference<String> leftOut = new AtomicReference<>();
     for (Path key : watchedKeys) {
       try {
-        keys.addAll(TsigKey.read(key));
+        keys.addAll(TsigKey.read(key, why -> leftOut.set(key + ": " + why)));
       } catch (IOException e) {
-        leftOut = Optional.of(inWords(e).getMessage());
+        leftOut.set(inWords(e).getMessage());
       }
     }
-    return new Loaded<>(content, keys, leftOut);
+    return new Loaded<>(content, keys, Optional.ofNullable(leftOut.get()));
   }
 
   private static ConfigException inWords(IOException problem) {

@@ -12,7 +12,6 @@ import dev.zonekeeper.dns.net.Addresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,8 +33,6 @@ final class Fields {
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
-  private static final int HEAP_PER_BYTE = 16;
-
   private final Path file;
   private final String prefix;
   private final JsonNode object;
@@ -56,21 +53,10 @@ final class Fields {
     T read(Fields fields) throws ConfigException;
   }
 
-  /** What a file has, if there is memory to parse it: some other file may be in its place. */
-  static byte[] content(Path file) throws IOException, ConfigException {
-    long most = Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE;
-    long size = Files.size(file);
-    if (size > most) {
-      throw ConfigException.at(
-          file, "", "expected %d KiB at most, found %d".formatted(most >> 10, size >> 10));
-    }
-    return Files.readAllBytes(file);
-  }
-
   /** Reads a whole file whose field {@code version} must be this one. */
   static <T> T read(Path file, int version, Reader<T> reader) throws IOException, ConfigException {
     try {
-      return read(file, content(file), version, reader);
+      return read(file, JsonRoom.OF_THIS_PROCESS.content(file), version, reader);
     } catch (NoSuchFileException missing) {
       throw new ConfigException(file + ": no such file");
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,37 @@ class ClusterWatchTest {
     assertThat(watch.isStandIn()).isFalse();
     follower.interrupt();
     follower.join();
+  }
+
+  @Test
+  void aCommandWritesNothingThatIsTooLargeForAgents() throws Exception {
+    Path file = folder.resolve("cluster.json");
+    cluster("one").write(file);
+    ClusterFile good = new ClusterWatch(file, OFTEN).current();
+    List<ClusterFile.Key> keys =
+        IntStream.range(0, 7_000)
+            .mapToObj(i ->
+                new ClusterFile.Key(
+                    Name.fromConstantString("k" + i + "."),
+                    folder.resolve("d/".repeat(500)),
+                    List.of(),
+                    true))
+            .toList();
+
+    assertThatThrownBy(() -> ClusterWatch.edit(file, it -> it.withKeys(keys)))
+        .hasMessageContaining("KiB at most");
+
+    assertThat(ClusterFile.load(file)).isEqualTo(good);
+    assertThat(ClusterWatch.lastGood(file)).contains(good);
+  }
+
+  @Test
+  void aSmallFileCanHaveTooManyPartsForAnAgent() throws Exception {
+    Path file =
+        Files.writeString(folder.resolve("other.json"), "[" + "{},".repeat(500_000) + "{}]");
+
+    assertThatThrownBy(() -> JsonRoom.ofAgent(1).content(file))
+        .hasMessageContaining("brackets at most");
   }
 
   @Test
