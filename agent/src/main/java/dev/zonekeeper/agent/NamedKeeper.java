@@ -116,8 +116,12 @@ final class NamedKeeper {
         continue;
       }
       setTimersAnew();
+      // Thousands of keys take it seconds to read, and would take the next leader's as long.
+      Optional<Duration> reading =
+          server.isReconfiguring() ? Optional.of(processorTime()) : Optional.empty();
       switch (probe.probe(anyZone(), PROBE_LIMIT)) {
         case NamedHealth.Alive alive -> setHealthy(true);
+        case NamedHealth.Silent _ when reading.filter(this::hasWorkedSince).isPresent() -> {}
         case NamedHealth.Silent silent -> {
           LOG.warn("named does not answer: {}", silent.why());
           setHealthy(false);
@@ -328,6 +332,10 @@ final class NamedKeeper {
     return !server.isStarting()
         && probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Silent
         && !stopping;
+  }
+
+  private boolean hasWorkedSince(Duration before) {
+    return processorTime().compareTo(before) > 0;
   }
 
   private Duration processorTime() {

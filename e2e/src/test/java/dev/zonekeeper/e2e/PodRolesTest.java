@@ -281,6 +281,23 @@ class PodRolesTest {
   }
 
   @Test
+  void who_could_not_renew_the_lease_keeps_the_label_until_nobody_may_lead() throws IOException {
+    PodRoles a = roles("a");
+    a.leads(2, () -> true);
+    await().until(() -> pods.role("a").equals("leader"));
+
+    a.couldNotRenew();
+    a.follows("its time is over");
+
+    await().until(() -> pods.why("a").equals("its time is over"));
+    assertThat(pods.role("a")).isEqualTo("leader");
+
+    a.nobodyLeads(2, _ -> true);
+
+    await().until(() -> pods.role("a").equals("standby"));
+  }
+
+  @Test
   void a_label_that_somebody_has_changed_is_put_right() throws IOException {
     PodRoles a = roles("a");
     a.leads(2, () -> true);

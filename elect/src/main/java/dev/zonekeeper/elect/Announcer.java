@@ -27,6 +27,12 @@ public interface Announcer {
   void follows(String why);
 
   /**
+   * Its term ends for want of a renewal; {@link #follows} comes next. The others may not reach the
+   * lease either, and then nobody comes after it.
+   */
+  default void couldNotRenew() {}
+
+  /**
    * The lease has run out, and this replica may not take it. Said again while that lasts.
    *
    * @param isExcluded whether the replica of that name may not either

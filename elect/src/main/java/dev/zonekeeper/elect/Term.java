@@ -215,7 +215,18 @@ final class Term {
     log.say("leads no more: " + reason);
     ending = Optional.of(reason);
     around.hands().end(within);
+    announceTheEnd(reason);
+  }
+
+  private void announceTheEnd(String reason) {
+    if (isUnrenewed() && !lost) {
+      around.announcer().couldNotRenew();
+    }
     around.announcer().follows(reason);
+  }
+
+  private boolean isUnrenewed() {
+    return ranOut || !isValid();
   }
 
   private Turn end(Ended ended) {
@@ -224,11 +235,11 @@ final class Term {
       String reason = ended.byItself() ? "its program has ended" : "its program was ended in time";
       log.say("leads no more: %s, with exit code %d".formatted(reason, ended.code()));
       ending = Optional.of(reason);
-      around.announcer().follows(reason);
+      announceTheEnd(reason);
     }
     boolean leaves = didNotBegin || ended.byItself() || around.hands().endAsked();
     // Who could not renew it takes it again if it can: a Service still leads here.
-    over = lost || (!leaves && (ranOut || !isValid())) || isGivenBack();
+    over = lost || (!leaves && isUnrenewed()) || isGivenBack();
     if (!over) {
       return new Pause(GIVE_BACK_AGAIN);
     }

@@ -59,6 +59,7 @@ public final class NameServer implements AutoCloseable {
 
   private volatile Optional<NamedProcess> current = Optional.empty();
   private volatile boolean isStarting;
+  private volatile boolean isReconfiguring;
 
   /** The digest of the configuration that named is known to run with. */
   private Optional<String> active = Optional.empty();
@@ -191,6 +192,7 @@ public final class NameServer implements AutoCloseable {
   }
 
   private void reconfigure(ConfigStore.Checked wanted) throws BadConfiguration, IOException {
+    isReconfiguring = true;
     try {
       rndc.reconfig();
       if (wanted.logsQueries() != logsQueries) {
@@ -206,6 +208,8 @@ public final class NameServer implements AutoCloseable {
             e.getMessage(), current.map(NamedProcess::lastWords).orElse(List.of()));
       }
       throw e;
+    } finally {
+      isReconfiguring = false;
     }
   }
 
@@ -338,6 +342,11 @@ public final class NameServer implements AutoCloseable {
   /** Whether it is being started: nobody need look whether it answers. */
   public boolean isStarting() {
     return isStarting;
+  }
+
+  /** Whether it reads a configuration, 30 s at most; it answers nothing meanwhile. */
+  public boolean isReconfiguring() {
+    return isReconfiguring;
   }
 
   public boolean isRunning() {

@@ -89,6 +89,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** Since when the API server answers again, or this began: its pod may have the label still. */
   private Optional<Long> backSince = Optional.of(System.nanoTime());
 
+  /** Its last term ended for want of a renewal, and nobody has taken the label since. */
+  private volatile boolean awaitsTheNext;
+
   private volatile Optional<String> objection = Optional.empty();
 
   private final AtomicReference<Vacancy> vacancy = new AtomicReference<>();
@@ -124,6 +127,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   @Override
   public void leads(long term, BooleanSupplier still) {
+    awaitsTheNext = false;
     wanted.add(new Leader(term, still));
   }
 
@@ -133,7 +137,13 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   @Override
+  public void couldNotRenew() {
+    awaitsTheNext = true;
+  }
+
+  @Override
   public void nobodyLeads(long lastTerm, Predicate<String> isExcluded) {
+    awaitsTheNext = false;
     vacancy.set(new Vacancy(lastTerm, isExcluded));
   }
 
@@ -188,11 +198,13 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         if (!standby.why().equals(pod.get("annotations").get(WHY).text())) {
           patch(pod, LEADER, standby.why(), Optional.empty());
         }
+        own.tell(whole, false, standby.why());
         log.works();
         return timing.retry();
       }
       switch (role) {
         case Standby standby -> {
+          awaitsTheNext = false;
           follow(pod, standby.why());
           own.tell(whole, false, standby.why());
           clearUp();
@@ -227,17 +239,21 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   /**
-   * After the API server was away the next leader takes the label from the last one. If that gave
-   * it up by itself, clients would find nobody meanwhile.
+   * After the API server or the lease was out of reach the next leader takes the label from the
+   * last one. If that gave it up by itself, clients would find nobody meanwhile.
    */
   private boolean isLeftToTheNext(Json pod) {
     return !closed
         && isOurs(pod)
         && LEADER.equals(pod.get("labels").get(label).text())
-        && backSince
-            .filter(since ->
-                System.nanoTime() - since < timing.lease().plus(timing.headStart()).toNanos())
-            .isPresent();
+        && (awaitsTheNext || isJustBack());
+  }
+
+  private boolean isJustBack() {
+    return backSince
+        .filter(
+            since -> System.nanoTime() - since < timing.lease().plus(timing.headStart()).toNanos())
+        .isPresent();
   }
 
   /** What the pod has there for something else; empty too if that cannot be asked now. */
