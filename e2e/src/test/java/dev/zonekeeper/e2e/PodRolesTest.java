@@ -286,7 +286,7 @@ class PodRolesTest {
     a.leads(2, () -> true);
     await().until(() -> pods.role("a").equals("leader"));
 
-    a.couldNotRenew();
+    a.knowsOfNoLeader();
     a.follows("its time is over");
 
     await().until(() -> pods.why("a").equals("its time is over"));

@@ -27,10 +27,13 @@ public interface Announcer {
   void follows(String why);
 
   /**
-   * Its term ends for want of a renewal; {@link #follows} comes next. The others may not reach the
-   * lease either, and then nobody comes after it.
+   * It has seen the lease for the first time, or its term ends for want of a renewal. The others
+   * may not be able to write the lease either, and then nobody comes after the last leader.
    */
-  default void couldNotRenew() {}
+  default void knowsOfNoLeader() {}
+
+  /** Another replica was seen to renew the lease. */
+  default void anotherLeads() {}
 
   /**
    * The lease has run out, and this replica may not take it. Said again while that lasts.

@@ -238,6 +238,11 @@ public final class Candidate {
    * somebody has changed a label of the lease is no sign of its life.
    */
   private void see(Versioned now) {
+    if (seen.isEmpty()) {
+      around.announcer().knowsOfNoLeader();
+    } else if (isRenewedByAnother(seen.get().lease().lease(), now.lease())) {
+      around.announcer().anotherLeads();
+    }
     if (now.lease().holder().isPresent() && !now.lease().isHeldBy(around.identity())) {
       othersTerm = Math.max(othersTerm, now.lease().epoch());
     }
@@ -256,6 +261,13 @@ public final class Candidate {
       headStartEnds = Optional.empty();
       highestTerm = Math.max(highestTerm, now.lease().epoch());
     }
+  }
+
+  private boolean isRenewedByAnother(Lease before, Lease now) {
+    return now.holder().filter(before::isHeldBy).isPresent()
+        && !now.isHeldBy(around.identity())
+        && now.epoch() == before.epoch()
+        && !now.renewedAt().equals(before.renewedAt());
   }
 
   /** For how long this state of the lease is respected from now on. */

@@ -220,7 +220,7 @@ final class Term {
 
   private void announceTheEnd(String reason) {
     if (isUnrenewed() && !lost) {
-      around.announcer().couldNotRenew();
+      around.announcer().knowsOfNoLeader();
     }
     around.announcer().follows(reason);
   }

@@ -250,6 +250,26 @@ class CandidateTest {
   }
 
   @Test
+  void the_last_leader_keeps_its_label_until_another_one_leads_also_after_a_restart() {
+    for (boolean restarts : new boolean[] {false, true}) {
+      World world = new World(1, 1);
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+      World.Replica leader = world.running().getFirst();
+
+      world.cutOffTheLeader();
+      if (restarts) {
+        leader.restart();
+      }
+      world.run(Duration.ZERO, Duration.ofMinutes(2));
+      assertThat(leader.wouldKeepALabel()).isTrue();
+
+      world.add(Duration.ofSeconds(15));
+      world.run(Duration.ZERO, Duration.ofSeconds(30));
+      assertThat(leader.wouldKeepALabel()).isFalse();
+    }
+  }
+
+  @Test
   void outages_that_come_again_and_again_do_not_keep_the_lease_for_one_that_is_gone() {
     World world = new World(1, 2);
     world.run(Duration.ZERO, Duration.ofSeconds(30));

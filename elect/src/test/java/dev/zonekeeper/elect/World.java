@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /**
  * Replicas, a lease that they reach with delays and sometimes not, and programs, in a time of its
@@ -183,7 +184,7 @@ final class World {
   }
 
   /** One of them, with its program. */
-  final class Replica implements Hands, LeaseStore, Nomination {
+  final class Replica implements Hands, LeaseStore, Nomination, Announcer {
     private final String name;
     private final Timing timing;
     private final long clockSkew = random.nextInt(1_000_000);
@@ -191,6 +192,7 @@ final class World {
     private long due = now + random.nextInt(1_000);
     private long awakeAt;
     private long wallClockOff;
+    private boolean knowsOfALeader = true;
     private boolean deaf;
     private boolean cutOff;
     private boolean busy;
@@ -218,7 +220,7 @@ final class World {
               this,
               this,
               this,
-              Announcer.NONE,
+              this,
               timing,
               Duration.ofSeconds(4),
               () -> Duration.ofMillis(now + clockSkew),
@@ -309,6 +311,28 @@ final class World {
     @Override
     public Optional<String> objectionAfterAsking() {
       return objection.or(() -> unheardObjection);
+    }
+
+    @Override
+    public void leads(long number, BooleanSupplier still) {
+      knowsOfALeader = true;
+    }
+
+    @Override
+    public void follows(String why) {}
+
+    @Override
+    public void knowsOfNoLeader() {
+      knowsOfALeader = false;
+    }
+
+    @Override
+    public void anotherLeads() {
+      knowsOfALeader = true;
+    }
+
+    boolean wouldKeepALabel() {
+      return !knowsOfALeader;
     }
 
     // The lease, as this one reaches it.

@@ -66,11 +66,7 @@ public final class ApiLease implements LeaseStore {
     if (outage.isPresent()) {
       throw outage.get();
     }
-    Optional<Versioned> now = versioned(watched.isKnown() ? watched.latest() : fetch());
-    if (now.flatMap(it -> it.lease().holder()).isPresent()) {
-      watched.expectWordWithin(timing.retry().multipliedBy(2));
-    }
-    return now;
+    return versioned(watched.isKnown() ? watched.latest() : fetch());
   }
 
   private Optional<Json> fetch() throws IOException {
@@ -138,8 +134,7 @@ public final class ApiLease implements LeaseStore {
     }
     Json spec = object.get().get("spec");
     Optional<Instant> renewed = time(spec.get("renewTime"));
-    Optional<String> holder =
-        Optional.of(spec.get("holderIdentity").text()).filter(name -> !name.isEmpty());
+    Optional<String> holder = holder(object.get());
     // Who gives it back, client-go too, says that it was acquired then. Where that is not so
     // somebody has edited or replaced it, and its holder may not know yet.
     boolean isAsLeft =
@@ -160,6 +155,11 @@ public final class ApiLease implements LeaseStore {
     return Optional.of(new Versioned(lease, metadata.get("resourceVersion").text()));
   }
 
+  private static Optional<String> holder(Json object) {
+    return Optional.of(object.get("spec").get("holderIdentity").text())
+        .filter(name -> !name.isEmpty());
+  }
+
   private static Optional<Instant> time(Json field) {
     try {
       return Optional.of(Instant.parse(field.text()));
@@ -177,6 +177,9 @@ public final class ApiLease implements LeaseStore {
 
   @Override
   public void awaitChange(Duration atMost) throws InterruptedException {
+    if (watched.latest().flatMap(ApiLease::holder).isPresent()) {
+      watched.checkIfSilentFor(timing.retry().multipliedBy(2)); // here no renewal waits for it
+    }
     long until = System.nanoTime() + atMost.toNanos();
     synchronized (changed) {
       for (long left = atMost.toMillis();

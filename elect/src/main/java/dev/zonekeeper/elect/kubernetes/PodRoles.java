@@ -89,7 +89,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** Since when the API server answers again, or this began: its pod may have the label still. */
   private Optional<Long> backSince = Optional.of(System.nanoTime());
 
-  /** Its last term ended for want of a renewal, and nobody has taken the label since. */
+  /** If its pod has the label, nobody is known to be there to have it instead. */
   private volatile boolean awaitsTheNext;
 
   private volatile Optional<String> objection = Optional.empty();
@@ -137,8 +137,13 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   @Override
-  public void couldNotRenew() {
+  public void knowsOfNoLeader() {
     awaitsTheNext = true;
+  }
+
+  @Override
+  public void anotherLeads() {
+    awaitsTheNext = false;
   }
 
   @Override

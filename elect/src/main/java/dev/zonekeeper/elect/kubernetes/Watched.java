@@ -32,7 +32,10 @@ final class Watched implements Closeable {
   private boolean closed;
   private Optional<InputStream> stream = Optional.empty();
   private long began;
-  private long heard;
+  private long heard = System.nanoTime();
+
+  /** The last version that the watch has told of. */
+  private volatile String told = "";
 
   /**
    * Watches nothing yet.
@@ -91,13 +94,28 @@ final class Watched implements Closeable {
   }
 
   /**
-   * Ends a watch that should have told of a change within this time. After packets were lost a
-   * connection may stay silent for as long again, while a new one works.
+   * Asks, if the watch has said nothing for so long, and ends it if it has missed something. After
+   * packets were lost a connection may stay silent for as long again, while a new one works. One
+   * that is right is kept: there may be no new one.
    */
-  synchronized void expectWordWithin(Duration time) {
-    if (System.nanoTime() - heard > time.toNanos()) {
-      endWatch();
+  void checkIfSilentFor(Duration time) {
+    synchronized (this) {
+      if (System.nanoTime() - heard < time.toNanos()) {
+        return;
+      }
+      heard = System.nanoTime();
     }
+    try {
+      if (!versionOf(read()).equals(told)) {
+        endWatch();
+      }
+    } catch (IOException e) {
+      // A new watch would fare no better.
+    }
+  }
+
+  private static String versionOf(Optional<Json> object) {
+    return object.map(it -> it.get("metadata").get("resourceVersion").text()).orElse("");
   }
 
   private synchronized void endWatch() {
@@ -192,13 +210,13 @@ final class Watched implements Closeable {
   private synchronized InputStream opened(InputStream open) {
     stream = Optional.of(open);
     began = System.nanoTime();
-    heard = began;
     return open;
   }
 
   private void take(Optional<Json> object) {
     synchronized (this) {
       heard = System.nanoTime();
+      told = versionOf(object);
       learn(object);
     }
     onChange.run();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,8 @@ class SilentWatchTest {
   private static final Duration TWO_LEASES = Duration.ofSeconds(30);
 
   @TempDir private Path account;
+  private final AtomicInteger watches = new AtomicInteger();
+  private final AtomicInteger lists = new AtomicInteger();
   private HttpsServer server;
   private volatile String chosen = "web-0";
 
@@ -70,14 +73,17 @@ class SilentWatchTest {
   private void answer(HttpExchange exchange) throws IOException {
     exchange.sendResponseHeaders(200, 0);
     if (exchange.getRequestURI().getQuery().contains("watch")) {
+      watches.incrementAndGet();
       exchange.getResponseBody().flush();
       return;
     }
+    lists.incrementAndGet();
     try (exchange) {
       // It passes for a ConfigMap and for a Lease.
       String list =
           """
-          {"metadata": {}, "items": [{"data": {"leader": "%s"}, "spec": {"holderIdentity": "%<s"}}]}
+          {"metadata": {}, "items": [{"data": {"leader": "%s"},
+           "metadata": {"resourceVersion": "%<s"}, "spec": {"holderIdentity": "%<s"}}]}
           """
               .formatted(chosen);
       exchange.getResponseBody().write(list.getBytes(StandardCharsets.UTF_8));
@@ -120,11 +126,22 @@ class SilentWatchTest {
         new Timing(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofMillis(200));
     try (Api api = api();
         ApiLease store = new ApiLease(api, "it", "web", timing, log)) {
-      store.awaitChange(TWO_LEASES);
+      await()
+          .atMost(TWO_LEASES)
+          .until(() -> {
+            store.awaitChange(timing.retry());
+            return lists.get() > 3 && watches.get() > 0;
+          });
+      assertThat(watches).as("one that has missed nothing is kept").hasValue(1);
 
       chosen = "web-1";
 
-      await().atMost(TWO_LEASES).until(() -> store.read().orElseThrow().lease().isHeldBy("web-1"));
+      await()
+          .atMost(TWO_LEASES)
+          .until(() -> {
+            store.awaitChange(timing.retry());
+            return store.read().orElseThrow().lease().isHeldBy("web-1");
+          });
       assertThat(said).isEmpty();
     }
   }
