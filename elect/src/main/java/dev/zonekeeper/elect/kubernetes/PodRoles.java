@@ -127,8 +127,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   @Override
   public void leads(long term, BooleanSupplier still) {
-    awaitsTheNext = false;
     wanted.add(new Leader(term, still));
+    awaitsTheNext = false; // second: a word as a standby that is under way must see one of the two
   }
 
   @Override
@@ -206,6 +206,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         own.tell(whole, false, standby.why());
         log.works();
         return timing.retry();
+      }
+      if (role instanceof Standby && wanted.stream().anyMatch(Leader.class::isInstance)) {
+        return Duration.ZERO; // it leads again, and its pod may have the label still
       }
       switch (role) {
         case Standby standby -> {
