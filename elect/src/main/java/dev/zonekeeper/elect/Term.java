@@ -39,6 +39,9 @@ final class Term {
 
   private Duration tried;
 
+  /** When {@link Hands} were told of the last renewal. */
+  private Duration told;
+
   /** Somebody else has the lease. */
   private volatile boolean lost;
 
@@ -77,6 +80,7 @@ final class Term {
     lease = now;
     renewed = sent;
     tried = sent;
+    told = around.uptime().now();
     around.hands().lead(number, sent.plus(timing.end()), sent.plus(timing.kill()));
   }
 
@@ -150,8 +154,12 @@ final class Term {
 
   private Turn renew() {
     Duration sent = around.uptime().now();
+    boolean heard = around.hands().answer();
+    if (!heard && sent.minus(told).compareTo(timing.retry().dividedBy(2)) < 0) {
+      return Turn.AGAIN_SOON; // after a slow renewal the next is due at once
+    }
     tried = sent;
-    if (!around.hands().answer()) {
+    if (!heard) {
       if (ending.isEmpty()) { // else it is busy with that
         log.fails("the lease is not renewed: what runs the program does not answer");
       }

@@ -102,6 +102,18 @@ class CandidateTest {
   }
 
   @Test
+  void a_slow_renewal_is_not_blamed_on_what_runs_the_program() {
+    World world = new World(1, 1);
+    world.run(Duration.ZERO, Duration.ofSeconds(30));
+
+    world.answerLate(Duration.ofSeconds(3));
+    world.run(Duration.ZERO, Duration.ofSeconds(10));
+
+    assertThat(world.said()).noneMatch(line -> line.contains("is not renewed"));
+    assertThat(world.running()).hasSize(1);
+  }
+
+  @Test
   void nobody_begins_by_a_choice_that_is_out_of_date() {
     World world = new World(1, 1);
     world.objectUnheard();

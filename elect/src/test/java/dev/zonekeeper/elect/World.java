@@ -205,6 +205,7 @@ final class World {
     private long endsAt = Long.MAX_VALUE;
     private long deadline;
     private long killAt;
+    private long hearsAt;
     private boolean byItself;
 
     Replica(String name, Timing timing) {
@@ -275,6 +276,7 @@ final class World {
       }
       deadline = end.toMillis() - clockSkew;
       killAt = kill.toMillis() - clockSkew;
+      hearsAt = now + 100;
     }
 
     @Override
@@ -295,7 +297,7 @@ final class World {
 
     @Override
     public boolean answer() {
-      return true;
+      return now >= hearsAt;
     }
 
     @Override
