@@ -88,7 +88,15 @@ data:
     find /mnt/kept /mnt/trial -mindepth 1 -delete
     cp /mnt/wanted/* /mnt/kept
     cd /mnt/trial
-    if named-checkconf -px /etc/cold/named.conf | grep -E '^\s*(journal|directory) '; then
+    elsewhere=$(named-checkconf -px /etc/cold/named.conf | tr -d '";' | while read -r word value _; do
+      case $word in
+        zone) zone=${value%.} ;;
+        file) [[ -z ${zone:-} || $value = "${zone,,}" || $value = /etc/cold/* ]] || echo "$word $value" ;;
+        journal | directory) echo "$word $value" ;;
+      esac
+    done)
+    if [ -n "$elsewhere" ]; then
+      echo "$elsewhere"
       echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind" >&2
       exit 1
     fi
@@ -102,7 +110,7 @@ data:
     kill $! 2>/dev/null || true
     wait
     cat .log
-    if ! grep -q ' running$' .log || grep -q 'not loaded due to errors' .log; then exit 1; fi
+    if ! grep -q ' running$' .log || grep -Eq 'not loaded due to errors|renaming file' .log; then exit 1; fi
     named-checkconf -zj /etc/cold/named.conf # it has written the journals into the files, and only there are records checked
     find . -mindepth 1 -delete
   start: |
@@ -122,7 +130,7 @@ data:
       if [[ $old = new-* ]]; then needed=$ZONEKEEPER_TERM; else needed=$last; fi
       if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old"; fi
     done
-    rm -rf "$new/old"
+    rm -rf "$new/old" || mv "$new/old" "left-$ZONEKEEPER_TERM" # what another user has put there
     # named was killed as it wrote a zone, or shortened a journal.
     [ -z "$last" ] || find "term-$last" \( -name 'tmp-??????????' ! -name '*.*' -o -name '*.jnw' \) -delete
     cd "$new"

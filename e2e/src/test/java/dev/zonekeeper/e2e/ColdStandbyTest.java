@@ -24,6 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the leaders of deploy/elect/bind/bind.yaml do to their volume, with terms given by hand. */
 final class ColdStandbyTest {
   private static final String ADDRESS = "192.0.2.1";
+  private static final String WITHOUT_PRIVILEGE =
+      """
+      [ $EUID != 0 ] || exec setpriv --bounding-set=-dac_override --inh-caps=-all bash "$0"
+      exec bash "$0"
+      """;
 
   @TempDir private Path folder;
   private final int trialPort = FreePorts.block(1);
@@ -184,6 +189,35 @@ final class ColdStandbyTest {
   }
 
   @Test
+  void nor_with_a_zone_whose_file_is_not_that_of_the_term() throws IOException {
+    Path file = Files.writeString(volume.resolve("example.org"), files.get("example.com").asText());
+    configure("zone example.org { type primary; file \"" + file + "\"; };");
+
+    assertThat(trial().expect(1).out()).contains("file " + file);
+  }
+
+  @Test
+  void nor_with_a_type_of_zone_for_which_named_would_throw_its_files_away() throws IOException {
+    String secondary = "type secondary; file \"example.com\"; primaries { 127.0.0.1 port 9; }; };";
+    files.put(
+        "named.conf", files.get("named.conf").asText().replaceAll("(?s)type primary.*", secondary));
+
+    assertThat(trial().expect(1).out()).contains("renaming file");
+  }
+
+  @Test
+  void what_cannot_be_deleted_of_an_old_term_is_put_aside() throws IOException {
+    Path backup = Files.createDirectories(volume.resolve("term-1/backup"));
+    Files.createFile(backup.resolve("example.com"));
+    assertThat(backup.toFile().setReadOnly()).isTrue();
+    Files.createDirectory(volume.resolve("term-2"));
+
+    new Leader(3).serving().close();
+
+    assertThat(volume.toFile().list()).containsExactlyInAnyOrder("term-2", "term-3", "left-3");
+  }
+
+  @Test
   void nor_with_a_limit_that_a_record_in_the_journal_is_beyond() throws IOException {
     try (Leader leader = new Leader(1).serving()) {
       leader.add("day.example.com 86400 A " + ADDRESS).expect(0);
@@ -235,7 +269,7 @@ final class ColdStandbyTest {
           Daemon.start(
               etc,
               Map.of("ZONEKEEPER_TERM", "" + term),
-              List.of("bash", etc.resolve("start").toString()));
+              List.of("bash", "-c", WITHOUT_PRIVILEGE, etc.resolve("start").toString()));
     }
 
     Leader serving() {
