@@ -26,6 +26,7 @@ public final class AtLimit {
 
   /** What one zone or key may not have more of. */
   public enum Limit {
+    MESSAGES("has the most messages under way, and more are turned away"),
     UPDATES("has the most updates under way, and more are turned away"),
     LARGE_UPDATES("has the most records in large updates under way, and more are turned away"),
     OCTETS("has the most octets of messages under way, and more are turned away"),

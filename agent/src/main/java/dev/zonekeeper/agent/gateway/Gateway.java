@@ -121,15 +121,16 @@ public final class Gateway {
   private final GatewayCounters counters;
   private final LongSupplier nanoTime;
   private final FailureLog failures;
+  private final WaitingRoom waitingRoom;
   private final Shares<Optional<Name>> largeUpdates =
       new Shares<>(MOST_NAMES_OF_A_KEY, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
   private final Shares<Optional<Name>> largeUpdatesOfStrangers =
       new Shares<>(
           MOST_NAMES_OF_STRANGERS, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
 
-  private final Octets<Optional<Name>> longMessages = new Octets<>(2 * MOST_OCTETS_OF_A_KEY);
-  private final Octets<Optional<Name>> longMessagesOfStrangers =
-      new Octets<>(MOST_OCTETS_OF_A_KEY / 2);
+  private final Portions<Optional<Name>> longMessages = new Portions<>(2 * MOST_OCTETS_OF_A_KEY, 1);
+  private final Portions<Optional<Name>> longMessagesOfStrangers =
+      new Portions<>(MOST_OCTETS_OF_A_KEY / 2, 1);
 
   private final Duration patience;
 
@@ -172,6 +173,7 @@ public final class Gateway {
     this.isFull = isFull;
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
+    this.waitingRoom = new WaitingRoom(counters.limits());
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -289,8 +291,8 @@ public final class Gateway {
       return;
     }
     long arrived = nanoTime.getAsLong();
-    Optional<Answer> answer =
-        withinOctets(message, update, () -> withinNames(message, update, exchange, origin));
+    Way way = () -> withinNames(message, update, exchange, origin);
+    Optional<Answer> answer = seated(message, update, exchange, origin, way);
     if (answer.isPresent()) {
       send(message, update, answer.get(), exchange, origin);
       counters.updateTook(nanoTime.getAsLong() - arrived);
@@ -302,13 +304,32 @@ public final class Gateway {
     Optional<Answer> take() throws IOException, InterruptedException;
   }
 
+  private Optional<Answer> seated(
+      byte[] message, Peek.Readable readable, Exchange exchange, Origin origin, Way way)
+      throws IOException, InterruptedException {
+    if (origin == Origin.MEMBER) {
+      return withinOctets(message, readable, way);
+    }
+    Optional<WaitingRoom.Seat> seat =
+        waitingRoom.enter(
+            () -> keyOf(message, readable),
+            exchange.client().address(),
+            readable.opcode() == Opcode.UPDATE);
+    if (seat.isEmpty()) {
+      return Optional.of(Answer.notTaken("too many messages of this key or address are under way"));
+    }
+    try (var _ = seat.get()) {
+      return withinOctets(message, readable, way);
+    }
+  }
+
   private Optional<Answer> withinOctets(byte[] message, Peek.Readable readable, Way way)
       throws IOException, InterruptedException {
     if (message.length <= FEW_OCTETS) {
       return way.take();
     }
     Optional<Name> key = keyOf(message, readable);
-    Octets<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
+    Portions<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
     if (!room.take(key, message.length)) {
       counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(room.greediest(key)));
       return Optional.of(Answer.notTaken("too many octets of long messages are under way"));
@@ -426,7 +447,8 @@ public final class Gateway {
                 transfer
                     ? transfers.take(message, query, keyOf(message, query), exchange, origin)
                     : queries.take(message, query, origin));
-    send(message, query, withinOctets(message, query, way).orElseThrow(), exchange, origin);
+    Answer answer = seated(message, query, exchange, origin, way).orElseThrow();
+    send(message, query, answer, exchange, origin);
   }
 
   private void send(

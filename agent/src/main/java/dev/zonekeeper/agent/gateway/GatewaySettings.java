@@ -11,7 +11,8 @@ import java.time.Duration;
  *     queue, its named and the commit
  * @param transferIdle how long named, or the leader, may take for each message of a transfer
  * @param updatesInFlight updates of a key in a zone on their way to named and back at a time, to
- *     become one there if they can; a sixth more of the zone, a third more of all zones together
+ *     become one there if they can; a sixth more of the zone and of the key, a third more of all
+ *     zones together
  * @param queriesInFlight queries at named at a time
  * @param transfersInFlight zone transfers of one key at a time; a third more of all together
  * @param queue how many messages may wait for each of these three

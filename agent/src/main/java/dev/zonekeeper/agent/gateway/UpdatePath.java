@@ -13,27 +13,22 @@ import org.xbill.DNS.Name;
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
 
-  /**
-   * Of one key in a zone, and of a zone; the server has places for more than twice as many
-   * messages.
-   */
-  private static final int MOST_WAITING = 5_000;
-
   private final LeaderRoute route;
   private final Commits commits;
   private final Updates updates;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
 
-  /** A zone has more places than one key can take, and all have more than one zone. */
-  private final Shares<Writer> ofKeys;
+  /** A key has more places than it can take in one zone, so has a zone, and all have more yet. */
+  private final Shares<Writer> ofWriters;
 
+  private final Shares<Optional<Name>> ofKeys;
   private final Shares<Name> places;
 
   /** Metrics do not keep alive what they watch. */
   private final Crowd crowd;
 
-  /** By the name of the key alone: what is not signed with it gives its place back at once. */
+  /** By the name of the key alone: of what is not signed with it few get this far. */
   private record Writer(Name zone, Optional<Name> key) {}
 
   UpdatePath(
@@ -50,9 +45,11 @@ final class UpdatePath {
     int most = settings.updatesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
-    this.ofKeys = new Shares<>(most, 2 * most, MOST_WAITING, waiting, bytes);
-    this.places = new Shares<>(most * 7 / 6, most * 4 / 3, MOST_WAITING, waiting, bytes);
-    this.crowd = Crowd.inTwoSteps(ofKeys, places);
+    int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
+    this.ofWriters = new Shares<>(most, any, waiting, waiting, bytes);
+    this.ofKeys = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
+    this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
+    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, places));
     counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
@@ -87,13 +84,15 @@ final class UpdatePath {
     Updates.Progress watch = counters.stations().start();
     try {
       commits.awaitMembers(zone);
-      try (var ofKey = ofKeys.enter(writer, 1, message.length, settings.namedTimeout());
+      try (var ofWriter = ofWriters.enter(writer, 1, message.length, settings.namedTimeout());
+          var ofKey = ofKeys.enter(writer.key(), 1, message.length, settings.namedTimeout());
           var place = places.enter(zone, 1, message.length, settings.namedTimeout())) {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {
                 place.leave();
                 ofKey.leave();
+                ofWriter.leave();
               }
               watch.passed(station, nanoTime);
             };
@@ -102,7 +101,7 @@ final class UpdatePath {
     } catch (Admission.QueueFullException e) {
       counters
           .limits()
-          .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofKeys.greediest(writer).zone());
+          .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofWriters.greediest(writer).zone());
       return Answer.notTaken(e.getMessage());
     } catch (NotCommittedException e) {
       if (route.changedSince(view)) {

@@ -4,6 +4,7 @@ import static dev.zonekeeper.agent.gateway.Scene.patient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -13,12 +14,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Update;
 
 /** Very many clients at once. */
 @Timeout(120)
@@ -28,9 +32,11 @@ class GatewayCrowdTest {
   private static final int AT_NAMED = 64;
 
   private final Scene scene = new Scene();
+  private final CountDownLatch over = new CountDownLatch(1);
 
   @AfterEach
   void end() throws Exception {
+    over.countDown();
     scene.close();
   }
 
@@ -77,14 +83,7 @@ class GatewayCrowdTest {
   @Test
   void oneKeyDoesNotTakeAllPlacesOfAZone() throws Exception {
     int ofAKey = 6;
-    CountDownLatch over = new CountDownLatch(1);
-    Member leader = scene.leader(patient().withBounds(ofAKey, CLIENTS));
-    leader.named.does((message, exchange) -> {
-      if (Wire.parse(message).getHeader().getID() > 0) {
-        over.await();
-      }
-      exchange.answer(Wire.noError(message));
-    });
+    Member leader = answeringOnlyNumberZero(ofAKey);
     Client greedy = scene.tcp(leader);
     for (int id = 1; id <= 2 * ofAKey; id++) {
       greedy.send(signed(id, "greedy."));
@@ -93,12 +92,67 @@ class GatewayCrowdTest {
         .until(() ->
             leader.clients.messagesInFlight() == 2 * ofAKey && leader.named.working() == ofAKey);
 
-    try {
-      assertThat(Wire.rcode(scene.tcp(leader).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
-      assertThat(leader.named.received()).as("none has been given up").hasSize(ofAKey + 1);
-    } finally {
-      over.countDown();
+    assertThat(Wire.rcode(scene.tcp(leader).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.named.received()).as("none has been given up").hasSize(ofAKey + 1);
+  }
+
+  @Test
+  void norThoseOfAllZonesIfItHasSeveral() throws Exception {
+    Member leader = answeringOnlyNumberZero(6);
+    Client greedy = scene.tcp(leader);
+    for (int id = 1; id <= 30; id++) {
+      Update update = new Update(Name.fromString("zone" + id % 3 + "."));
+      update.getHeader().setID(id);
+      greedy.send(Scene.signed(update));
     }
+    await().until(() -> leader.clients.messagesInFlight() == 30 && leader.named.working() >= 7);
+
+    assertThat(Wire.rcode(scene.tcp(leader).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.named.received()).hasSize(8);
+  }
+
+  @Test
+  void aKeyHasItsSeatsOnceAtWhicheverPortsItComesIn() throws Exception {
+    Member leader = answeringOnlyNumberZero(6);
+
+    flood(leader, 6_000, 5_056, id -> Scene.signed(Wire.update(id)));
+
+    assertThat(Wire.rcode(scene.peer(leader).ask(Scene.signed(Wire.update(0), Scene.OTHER_KEY))))
+        .isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void whoOnlyKnowsTheNameOfAKeyHasFewSeats() throws Exception {
+    Member leader = answeringOnlyNumberZero(6);
+
+    flood(leader, 1_000, 436, id -> signed(id, Scene.KEY.name().toString()));
+  }
+
+  /** Half at each port, until all but those that get a seat are turned away. */
+  private void flood(Member member, int messages, int seated, IntFunction<byte[]> message)
+      throws IOException {
+    for (int first = 1; first < messages; first += 100) {
+      Client client = first % 200 == 1 ? scene.tcp(member) : scene.peer(member);
+      for (int id = first; id < first + 100; id++) {
+        client.send(message.apply(id));
+      }
+    }
+    await()
+        .atMost(Scene.LONG)
+        .untilAsserted(() ->
+            assertThat(member.count("zonekeeper_limits_reached", "limit", "messages"))
+                .isEqualTo(messages - seated));
+  }
+
+  private Member answeringOnlyNumberZero(int placesOfAKey) throws IOException {
+    Member leader = scene.leader(patient().withBounds(placesOfAKey, 2 * CLIENTS));
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getHeader().getID() > 0) {
+        over.await();
+      }
+      exchange.answer(Wire.noError(message));
+    });
+    return leader;
   }
 
   private static byte[] signed(int id, String key) {
@@ -113,7 +167,7 @@ class GatewayCrowdTest {
     channel.connect(server);
     channel.configureBlocking(false);
     channel.register(selector, SelectionKey.OP_READ, id);
-    channel.write(ByteBuffer.wrap(Wire.update(id).toWire()));
+    channel.write(ByteBuffer.wrap(Scene.signed(Wire.update(id))));
     return channel;
   }
 }

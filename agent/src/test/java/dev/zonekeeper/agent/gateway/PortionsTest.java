@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class OctetsTest {
-  private final Octets<String> octets = new Octets<>(800);
+final class PortionsTest {
+  private final Portions<String> octets = new Portions<>(800, 1);
 
   @Test
   void each_that_takes_all_it_may_leaves_as_much_to_the_next() {
