@@ -277,10 +277,11 @@ public final class Gateway {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, NOT_TRANSFERABLE);
       return;
     }
-    Optional<String> tooLong =
-        largest > FEW_OCTETS ? AddedRecords.tooLongAList(message) : Optional.empty();
-    if (tooLong.isPresent()) {
-      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooLong.get());
+    Optional<String> tooSlow =
+        AddedRecords.tooManyAsterisks(message)
+            .or(() -> largest > FEW_OCTETS ? AddedRecords.tooLongAList(message) : Optional.empty());
+    if (tooSlow.isPresent()) {
+      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());
       return;
     }
     if (largest >= 0

@@ -49,6 +49,12 @@ final class QueryPath {
   private final GatewayCounters counters;
   private final Admission admission;
 
+  /**
+   * By zone. Each may get 64 KiB, and the leader closes a connection on which too much is unread,
+   * with the queries of everybody else.
+   */
+  private final Shares<Optional<Name>> forwarded;
+
   /** For long answers that wait for a commit; a short question may have one of 64 KiB. */
   private final Semaphore octets = new Semaphore(ServerLimits.DEFAULT.inFlightBytes() / 4);
 
@@ -67,6 +73,9 @@ final class QueryPath {
     this.counters = counters;
     this.admission =
         new Admission(settings.queriesInFlight(), settings.queue(), settings.queueBytes());
+    this.forwarded =
+        new Shares<>(
+            settings.queriesInFlight(), settings.queue(), settings.queue(), settings.queueBytes());
     counters.watch(admission, GatewayCounters.Kind.QUERY);
   }
 
@@ -159,8 +168,11 @@ final class QueryPath {
       throws NotSentException, InterruptedException {
     counters.forwarded();
     byte[] answer;
-    try {
+    try (var _ =
+        forwarded.enter(zones.of(query.name()), 1, message.length, settings.namedTimeout())) {
       answer = leader.exchange(message, settings.forwardTimeout());
+    } catch (Admission.QueueFullException e) {
+      return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
       return unanswered(query, e);
     }

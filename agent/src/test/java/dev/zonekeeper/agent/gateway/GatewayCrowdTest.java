@@ -22,6 +22,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /** Very many clients at once. */
@@ -126,6 +127,22 @@ class GatewayCrowdTest {
     Member leader = answeringOnlyNumberZero(6);
 
     flood(leader, 1_000, 436, id -> signed(id, Scene.KEY.name().toString()));
+  }
+
+  @Test
+  void aStandbyPassesOnFewQueriesOfAZoneAtATime() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = scene.standby(patient().withBounds(6, CLIENTS), leader);
+    Client greedy = scene.tcp(standby);
+    for (int id = 1; id <= 30; id++) {
+      greedy.send(Wire.query(id, Wire.ZONE, Type.TXT).toWire());
+    }
+    await().until(() -> standby.clients.messagesInFlight() == 30 && leader.named.working() >= 6);
+
+    byte[] answer = scene.tcp(standby).ask(Wire.query(0, Name.root, Type.TXT).toWire());
+
+    assertThat(Wire.rcode(answer)).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.named.received()).hasSize(7);
   }
 
   /** Half at each port, until all but those that get a seat are turned away. */

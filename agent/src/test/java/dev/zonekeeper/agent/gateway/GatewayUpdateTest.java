@@ -315,6 +315,19 @@ class GatewayUpdateTest {
     assertThat(leader.named.received()).isEmpty();
   }
 
+  @Test
+  void soIsANameWithManyAsterisksButNotManyNamesWithFew() throws Exception {
+    Member leader = scene.leader(patient());
+    Message update = update(7);
+    update.addRecord(Wire.address("*.*.a"), Section.UPDATE);
+    update.addRecord(Wire.address("*.*.b"), Section.UPDATE);
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.NOERROR);
+
+    update.addRecord(Wire.address("x.*.y.*.*.b"), Section.UPDATE);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
+  }
+
   /** When the server has no room left it closes connections, also that of a standby. */
   @Test
   void longUpdatesOfOneKeyDoNotTakeAllTheMemoryOfTheServer() throws Exception {
