@@ -128,7 +128,7 @@ data:
     fi
     for old in $(grep -Ex '(new|term)-[0-9]+' <<<"$all"); do
       if [[ $old = new-* ]]; then needed=$ZONEKEEPER_TERM; else needed=$last; fi
-      if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old"; fi
+      if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old" || mv -T "$old" "left-$ZONEKEEPER_TERM-$old"; fi
     done
     rm -rf "$new/old" || mv "$new/old" "left-$ZONEKEEPER_TERM" # what another user has put there
     # named was killed as it wrote a zone, or shortened a journal.
@@ -182,7 +182,7 @@ spec:
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           resources:
             # No limit: after a crash BIND needs memory for every change of the last 15 minutes at once, or does not start.
-            requests: {cpu: 10m, memory: 128Mi}
+            requests: {cpu: 250m, memory: 128Mi}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}

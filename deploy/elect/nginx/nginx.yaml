@@ -88,7 +88,7 @@ spec:
           # Of nginx: where that does not answer any more, another pod shall lead.
           livenessProbe: {httpGet: {path: /, port: 8080}}
           resources:
-            requests: {cpu: 10m, memory: 96Mi}
+            requests: {cpu: 100m, memory: 96Mi}
             limits: {memory: 128Mi}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:

@@ -210,11 +210,13 @@ final class ColdStandbyTest {
     Path backup = Files.createDirectories(volume.resolve("term-1/backup"));
     Files.createFile(backup.resolve("example.com"));
     assertThat(backup.toFile().setReadOnly()).isTrue();
+    assertThat(Files.createDirectory(volume.resolve("term-0")).toFile().setReadOnly()).isTrue();
     Files.createDirectory(volume.resolve("term-2"));
 
     new Leader(3).serving().close();
 
-    assertThat(volume.toFile().list()).containsExactlyInAnyOrder("term-2", "term-3", "left-3");
+    assertThat(volume.toFile().list())
+        .containsExactlyInAnyOrder("term-2", "term-3", "left-3", "left-3-term-0");
   }
 
   @Test
