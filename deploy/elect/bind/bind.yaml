@@ -91,7 +91,7 @@ data:
     elsewhere=$(named-checkconf -px /etc/cold/named.conf | tr -d '";' | while read -r word value _; do
       case $word in
         zone) zone=${value%.} ;;
-        file) [[ -z ${zone:-} || $value = "${zone,,}" || $value = /etc/cold/* ]] || echo "$word $value" ;;
+        file) [[ -z ${zone:-} || $value = "${zone,,}" ]] || echo "$word $value" ;;
         journal | directory) echo "$word $value" ;;
       esac
     done)
