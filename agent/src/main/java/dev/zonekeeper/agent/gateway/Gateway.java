@@ -12,9 +12,7 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
-import dev.zonekeeper.dns.net.ServerLimits;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -49,35 +47,7 @@ public final class Gateway {
   private static final int MAX_REMEMBERED = 50_000;
   private static final long MAX_REMEMBERED_BYTES = 16L << 20;
 
-  /**
-   * In large updates of one key that are under way, and a third more in those of all keys: some
-   * 5,000 fit into one message. What is beyond waits.
-   */
-  private static final int MOST_NAMES_OF_A_KEY = 37_500;
-
-  /** Of those in updates that no key of ours has signed. */
-  private static final int MOST_NAMES_OF_STRANGERS = 10_000;
-
-  /** An update with no more is not large. */
-  private static final int FEW_NAMES = 4;
-
   private static final long[] NONE = {};
-
-  /** Large updates that wait for room: they take memory, too. */
-  private static final int MOST_WAITING = 128;
-
-  private static final int MOST_WAITING_OF_A_KEY = 16;
-  private static final long MOST_WAITING_BYTES = 32 << 20;
-
-  /**
-   * Of one key's long messages that are under way, and twice as many of all: the server has four
-   * times as many for all messages, and closes connections when they are taken, those of members
-   * too.
-   */
-  private static final int MOST_OCTETS_OF_A_KEY = ServerLimits.DEFAULT.inFlightBytes() / 4;
-
-  /** A message with no more is not long: their number bounds what those take. */
-  private static final int FEW_OCTETS = 512;
 
   /** What is not fragmented on its way; named's max-udp-size has the same default. */
   private static final int MAX_UDP_ANSWER = 1232;
@@ -122,17 +92,6 @@ public final class Gateway {
   private final LongSupplier nanoTime;
   private final FailureLog failures;
   private final WaitingRoom waitingRoom;
-  private final Shares<Optional<Name>> largeUpdates =
-      new Shares<>(MOST_NAMES_OF_A_KEY, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
-  private final Shares<Optional<Name>> largeUpdatesOfStrangers =
-      new Shares<>(
-          MOST_NAMES_OF_STRANGERS, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
-
-  private final Portions<Optional<Name>> longMessages = new Portions<>(2 * MOST_OCTETS_OF_A_KEY, 1);
-  private final Portions<Optional<Name>> longMessagesOfStrangers =
-      new Portions<>(MOST_OCTETS_OF_A_KEY / 2, 1);
-
-  private final Duration patience;
 
   /**
    * @param forUpdates the way through this member's named, on connections that no crowd of queries
@@ -161,7 +120,6 @@ public final class Gateway {
         new LeaderRoute(leadership, forwarding::toAsk, settings.writeHold(), counters, nanoTime);
     this.leadership = leadership;
     this.commits = commits;
-    this.patience = settings.namedTimeout();
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
@@ -173,7 +131,7 @@ public final class Gateway {
     this.isFull = isFull;
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
-    this.waitingRoom = new WaitingRoom(counters.limits());
+    this.waitingRoom = new WaitingRoom(counters.limits(), settings.namedTimeout());
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -278,8 +236,7 @@ public final class Gateway {
       return;
     }
     Optional<String> tooSlow =
-        AddedRecords.tooManyAsterisks(message)
-            .or(() -> largest > FEW_OCTETS ? AddedRecords.tooLongAList(message) : Optional.empty());
+        AddedRecords.tooManyAsterisks(message).or(() -> AddedRecords.tooLongAList(message));
     if (tooSlow.isPresent()) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());
       return;
@@ -292,70 +249,15 @@ public final class Gateway {
       return;
     }
     long arrived = nanoTime.getAsLong();
-    Way way = () -> withinNames(message, update, exchange, origin);
-    Optional<Answer> answer = seated(message, update, exchange, origin, way);
+    Optional<Answer> answer =
+        waitingRoom.update(
+            message,
+            () -> keyOf(message, update),
+            exchange.client().address(),
+            () -> onlyOnce(message, update, exchange, origin));
     if (answer.isPresent()) {
       send(message, update, answer.get(), exchange, origin);
       counters.updateTook(nanoTime.getAsLong() - arrived);
-    }
-  }
-
-  @FunctionalInterface
-  private interface Way {
-    Optional<Answer> take() throws IOException, InterruptedException;
-  }
-
-  private Optional<Answer> seated(
-      byte[] message, Peek.Readable readable, Exchange exchange, Origin origin, Way way)
-      throws IOException, InterruptedException {
-    if (origin == Origin.MEMBER) {
-      return withinOctets(message, readable, way);
-    }
-    Optional<WaitingRoom.Seat> seat =
-        waitingRoom.enter(
-            () -> keyOf(message, readable),
-            exchange.client().address(),
-            readable.opcode() == Opcode.UPDATE);
-    if (seat.isEmpty()) {
-      return Optional.of(Answer.notTaken("too many messages of this key or address are under way"));
-    }
-    try (var _ = seat.get()) {
-      return withinOctets(message, readable, way);
-    }
-  }
-
-  private Optional<Answer> withinOctets(byte[] message, Peek.Readable readable, Way way)
-      throws IOException, InterruptedException {
-    if (message.length <= FEW_OCTETS) {
-      return way.take();
-    }
-    Optional<Name> key = keyOf(message, readable);
-    Portions<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
-    if (!room.take(key, message.length)) {
-      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(room.greediest(key)));
-      return Optional.of(Answer.notTaken("too many octets of long messages are under way"));
-    }
-    try {
-      return way.take();
-    } finally {
-      room.giveBack(key, message.length);
-    }
-  }
-
-  private Optional<Answer> withinNames(
-      byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
-      throws InterruptedException {
-    int names = UpdatedNames.atMost(message);
-    if (names <= FEW_NAMES) {
-      return onlyOnce(message, update, exchange, origin);
-    }
-    Optional<Name> key = keyOf(message, update);
-    Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
-    try (var _ = room.enter(key, names, message.length, patience)) {
-      return onlyOnce(message, update, exchange, origin);
-    } catch (Admission.QueueFullException e) {
-      counters.limits().reached(AtLimit.Limit.LARGE_UPDATES, () -> nameOf(room.greediest(key)));
-      return Optional.of(Answer.notTaken("too many large updates are under way"));
     }
   }
 
@@ -442,14 +344,18 @@ public final class Gateway {
           message, exchange, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP (RFC 5936 4.2)");
       return;
     }
-    Way way =
+    Supplier<Optional<Name>> key = () -> keyOf(message, query);
+    WaitingRoom.Way way =
         () ->
             Optional.of(
                 transfer
-                    ? transfers.take(message, query, keyOf(message, query), exchange, origin)
+                    ? transfers.take(message, query, key.get(), exchange, origin)
                     : queries.take(message, query, origin));
-    Answer answer = seated(message, query, exchange, origin, way).orElseThrow();
-    send(message, query, answer, exchange, origin);
+    Optional<Answer> answer =
+        origin == Origin.MEMBER
+            ? waitingRoom.withinOctets(message, key, way)
+            : waitingRoom.query(message, key, exchange.client().address(), way);
+    send(message, query, answer.orElseThrow(), exchange, origin);
   }
 
   private void send(

@@ -1,6 +1,10 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.dns.UpdatedNames;
+import dev.zonekeeper.dns.net.ServerLimits;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -14,6 +18,8 @@ import org.xbill.DNS.Name;
  * <p>A key may have three times as many as it leaves free, and so may an address of what no key of
  * ours has signed. To tell whose a message is takes a signature's time, so the first few are not
  * asked.
+ *
+ * <p>Long messages need room for their octets, too, and large updates for their names.
  */
 final class WaitingRoom {
   private static final int OF_ANYBODY = 256;
@@ -22,43 +28,141 @@ final class WaitingRoom {
   private static final int QUERIES_OF_STRANGERS = 2_000;
   private static final int TIMES = 3;
 
-  /** Closed when the message has its answer. */
-  interface Seat extends AutoCloseable {
-    @Override
-    void close();
+  /**
+   * In large updates of one key that are under way, and a third more in those of all keys: some
+   * 5,000 fit into one message. What is beyond waits.
+   */
+  private static final int MOST_NAMES_OF_A_KEY = 37_500;
+
+  /** Of those in updates that no key of ours has signed. */
+  private static final int MOST_NAMES_OF_STRANGERS = 10_000;
+
+  /** An update with no more is not large. */
+  private static final int FEW_NAMES = 4;
+
+  /** Large updates that wait for room: they take memory, too. */
+  private static final int MOST_WAITING = 128;
+
+  private static final int MOST_WAITING_OF_A_KEY = 16;
+  private static final long MOST_WAITING_BYTES = 32 << 20;
+
+  /**
+   * Of one key's long messages that are under way, and twice as many of all: the server has four
+   * times as many for all messages, and closes connections when they are taken, those of members
+   * too.
+   */
+  private static final int MOST_OCTETS_OF_A_KEY = ServerLimits.DEFAULT.inFlightBytes() / 4;
+
+  /** A message with no more is not long: their number bounds what those take. */
+  private static final int FEW_OCTETS = 512;
+
+  /** What is done with a message that has room. Empty: it gets no answer. */
+  @FunctionalInterface
+  interface Way {
+    Optional<Answer> take() throws IOException, InterruptedException;
   }
 
   private final Semaphore ofAnybody = new Semaphore(OF_ANYBODY);
   private final Portions<String> ofKeys = new Portions<>(OF_KEYS, TIMES);
   private final Portions<String> updatesOfStrangers = new Portions<>(UPDATES_OF_STRANGERS, TIMES);
   private final Portions<String> queriesOfStrangers = new Portions<>(QUERIES_OF_STRANGERS, TIMES);
+  private final Shares<Optional<Name>> largeUpdates =
+      new Shares<>(MOST_NAMES_OF_A_KEY, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
+  private final Shares<Optional<Name>> largeUpdatesOfStrangers =
+      new Shares<>(
+          MOST_NAMES_OF_STRANGERS, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
+
+  private final Portions<Optional<Name>> longMessages = new Portions<>(2 * MOST_OCTETS_OF_A_KEY, 1);
+  private final Portions<Optional<Name>> longMessagesOfStrangers =
+      new Portions<>(MOST_OCTETS_OF_A_KEY / 2, 1);
+
+  private final Duration patience;
   private final AtLimit limits;
 
-  WaitingRoom(AtLimit limits) {
+  /**
+   * @param patience how long a large update waits for room; no other message does
+   */
+  WaitingRoom(AtLimit limits, Duration patience) {
     this.limits = limits;
+    this.patience = patience;
   }
 
   /**
-   * A seat, at once or not at all.
+   * Lets an update take its way, or answers that there is no room.
    *
-   * @param key that of ours which has signed the message
+   * @param key that of ours which has signed it
    */
-  Optional<Seat> enter(Supplier<Optional<Name>> key, InetAddress from, boolean isUpdate) {
-    if (ofAnybody.tryAcquire()) {
-      return Optional.of(ofAnybody::release);
-    }
-    Optional<Name> signer = key.get();
-    return signer.isPresent()
-        ? take(ofKeys, Gateway.nameOf(signer))
-        : take(
-            isUpdate ? updatesOfStrangers : queriesOfStrangers, "address " + from.getHostAddress());
+  Optional<Answer> update(byte[] message, Supplier<Optional<Name>> key, InetAddress from, Way way)
+      throws IOException, InterruptedException {
+    return seated(
+        key,
+        from,
+        updatesOfStrangers,
+        () -> withinOctets(message, key, () -> withinNames(message, key, way)));
   }
 
-  private Optional<Seat> take(Portions<String> seats, String who) {
-    if (seats.take(who, 1)) {
-      return Optional.of(() -> seats.giveBack(who, 1));
+  /** The same for a query. */
+  Optional<Answer> query(byte[] message, Supplier<Optional<Name>> key, InetAddress from, Way way)
+      throws IOException, InterruptedException {
+    return seated(key, from, queriesOfStrangers, () -> withinOctets(message, key, way));
+  }
+
+  private Optional<Answer> seated(
+      Supplier<Optional<Name>> signer, InetAddress from, Portions<String> ofStrangers, Way way)
+      throws IOException, InterruptedException {
+    if (ofAnybody.tryAcquire()) {
+      try {
+        return way.take();
+      } finally {
+        ofAnybody.release();
+      }
     }
-    limits.reached(AtLimit.Limit.MESSAGES, () -> seats.greediest(who));
-    return Optional.empty();
+    Optional<Name> key = signer.get();
+    Portions<String> seats = key.isPresent() ? ofKeys : ofStrangers;
+    String who = key.isPresent() ? Gateway.nameOf(key) : "address " + from.getHostAddress();
+    if (!seats.take(who, 1)) {
+      limits.reached(AtLimit.Limit.MESSAGES, () -> seats.greediest(who));
+      return Optional.of(Answer.notTaken("too many messages of this key or address are under way"));
+    }
+    try {
+      return way.take();
+    } finally {
+      seats.giveBack(who, 1);
+    }
+  }
+
+  /** The same for a message that needs no seat. */
+  Optional<Answer> withinOctets(byte[] message, Supplier<Optional<Name>> signer, Way way)
+      throws IOException, InterruptedException {
+    if (message.length <= FEW_OCTETS) {
+      return way.take();
+    }
+    Optional<Name> key = signer.get();
+    Portions<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
+    if (!room.take(key, message.length)) {
+      limits.reached(AtLimit.Limit.OCTETS, () -> Gateway.nameOf(room.greediest(key)));
+      return Optional.of(Answer.notTaken("too many octets of long messages are under way"));
+    }
+    try {
+      return way.take();
+    } finally {
+      room.giveBack(key, message.length);
+    }
+  }
+
+  private Optional<Answer> withinNames(byte[] update, Supplier<Optional<Name>> signer, Way way)
+      throws IOException, InterruptedException {
+    int names = UpdatedNames.atMost(update);
+    if (names <= FEW_NAMES) {
+      return way.take();
+    }
+    Optional<Name> key = signer.get();
+    Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
+    try (var _ = room.enter(key, names, update.length, patience)) {
+      return way.take();
+    } catch (Admission.QueueFullException e) {
+      limits.reached(AtLimit.Limit.LARGE_UPDATES, () -> Gateway.nameOf(room.greediest(key)));
+      return Optional.of(Answer.notTaken("too many large updates are under way"));
+    }
   }
 }
