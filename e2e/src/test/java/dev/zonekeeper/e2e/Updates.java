@@ -160,7 +160,7 @@ final class Updates {
     return new Update(Names.absolute(zone));
   }
 
-  private static byte[] signed(Message message, UpdateKey key) {
+  static byte[] signed(Message message, UpdateKey key) {
     Message copy = message.clone();
     key.tsig().apply(copy, null);
     return copy.toWire();

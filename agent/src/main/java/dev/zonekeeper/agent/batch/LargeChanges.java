@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -16,6 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Type;
 
 /**
  * Refuses updates that change too many records of their zone at once, or give a name too many types
@@ -64,6 +66,7 @@ final class LargeChanges {
   private final Map<Name, Look> looks = new ConcurrentHashMap<>();
   private final BiPredicate<Name, Name> hasRights;
   private final RareTypes rareTypes = new RareTypes();
+  private final LargeRrsets largeRrsets;
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
@@ -78,6 +81,12 @@ final class LargeChanges {
           "the zone would get more than %d different types from TYPE%d up within an hour"
               .formatted(RareTypes.MOST, RareTypes.FIRST));
 
+  private static final ExtendedError TOO_MANY_COPIES =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "too many changes in RRsets of more than %d octets, at once or within %d minutes"
+              .formatted(RrsetCopies.SMALL, LargeRrsets.PERIOD.toMinutes()));
+
   /**
    * @param hasRights whether a key, the first, may change anything in a zone
    * @param onRefused told of the zone
@@ -88,6 +97,7 @@ final class LargeChanges {
       Replies replies,
       Consumer<Name> onRefused) {
     this.zones = zones;
+    this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
     this.hasRights = hasRights;
     this.replies = replies;
     this.onRefused = onRefused;
@@ -103,8 +113,8 @@ final class LargeChanges {
   Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
     boolean mayBeTooLarge = update.mostChanged() > MOST;
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
-    if (!(mayBeTooLarge || mayHaveTooManyTypes)
-        || !hasRights.test(update.key().name(), update.zone())) {
+    if ((mayBeTooLarge || mayHaveTooManyTypes)
+        && !hasRights.test(update.key().name(), update.zone())) {
       return Optional.empty();
     }
     long arrived = System.nanoTime();
@@ -121,6 +131,8 @@ final class LargeChanges {
           && !rareTypes.admit(
               update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
         why = TOO_MANY_RARE_TYPES;
+      } else if (!largeRrsets.admit(List.of(update), arrived)) {
+        why = TOO_MANY_COPIES;
       } else {
         return Optional.empty();
       }
@@ -168,7 +180,7 @@ final class LargeChanges {
   /** All that a name has in the zone; empty if named does not tell that by itself. */
   private Optional<byte[]> allAt(Name zone, Name owner) throws IOException, InterruptedException {
     return zones
-        .at(zone, owner)
+        .at(zone, owner, Type.ANY)
         .filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
   }
 
@@ -195,30 +207,35 @@ final class LargeChanges {
   }
 
   /**
-   * Whether several may go to named as one. To look at all would take as long as named does, so it
-   * is some names of them, drawn by lot: who wants to do harm does not know which. One that may
-   * have twice as much to change has twice the chance.
+   * Whether several may go to named as one.
    *
-   * @param updates of different names of one zone, {@link #MOST_TOGETHER} at most
+   * @param updates of one key and different names of one zone, {@link #MOST_TOGETHER} at most
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
-    int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
-    if (most <= MOST) {
-      return true;
-    }
-    int lots = Math.ceilDiv(SAMPLE * most, MOST);
     try {
-      for (int i = 0; i < lots; i++) {
-        Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
-        Optional<byte[]> answer = allAt(updates.getFirst().zone(), name);
-        if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
-          return false;
-        }
-      }
-      return true;
+      return changeFewTogether(updates) && largeRrsets.admit(updates, System.nanoTime());
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /**
+   * To look at all would take as long as named does, so it is some names of them, drawn by lot: who
+   * wants to do harm does not know which. One that may have twice as much to change has twice the
+   * chance.
+   */
+  private boolean changeFewTogether(List<ClientUpdate> updates)
+      throws IOException, InterruptedException {
+    int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
+    int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
+    for (int i = 0; i < lots; i++) {
+      Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
+      Optional<byte[]> answer = allAt(updates.getFirst().zone(), name);
+      if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whose the record is that has this number among all that the updates may change. */

@@ -19,10 +19,10 @@ public interface NamedZones {
   void replaceSoa(SOARecord record, long serial) throws IOException, InterruptedException;
 
   /**
-   * The answer to the question for all records of a name in a zone; empty if another zone, further
-   * down, would answer that.
+   * The answer to the question for the records of a name and type in a zone; empty if another zone,
+   * further down, would answer that.
    */
-  Optional<byte[]> at(Name zone, Name owner) throws IOException, InterruptedException;
+  Optional<byte[]> at(Name zone, Name owner, int type) throws IOException, InterruptedException;
 
   /**
    * Hands over all that a zone has, in the messages of an AXFR.

@@ -103,11 +103,12 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
-  public Optional<byte[]> at(Name zone, Name owner) throws IOException, InterruptedException {
+  public Optional<byte[]> at(Name zone, Name owner, int type)
+      throws IOException, InterruptedException {
     if (files.isInZoneBelow(zone, owner)) {
       return Optional.empty();
     }
-    Message query = Message.newQuery(Record.newRecord(owner, Type.ANY, DClass.IN));
+    Message query = Message.newQuery(Record.newRecord(owner, type, DClass.IN));
     query.getHeader().unsetFlag(Flags.RD);
     query.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL);
     byte[] answer = udp.exchange(query.toWire(), ANSWER_LIMIT);

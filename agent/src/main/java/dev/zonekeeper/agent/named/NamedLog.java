@@ -81,7 +81,7 @@ public final class NamedLog {
 
   /** Of a request; or of a record whose target has no address, at each loading of its zone. */
   private static final Pattern OF_A_CLIENT =
-      Pattern.compile("client |zone \\S+: \\S+/(MX|NS|SRV) '");
+      Pattern.compile("client |zone \\S+: \\S+/(MX|NS|SRV) '|.* non-terminal wildcard$");
 
   private static final String TRANSFERS_IN = "xfer-in";
 

@@ -64,7 +64,7 @@ final class Soa implements NamedZones {
   }
 
   @Override
-  public Optional<byte[]> at(Name zone, Name owner) {
+  public Optional<byte[]> at(Name zone, Name owner, int type) {
     if (isHidden) {
       return Optional.empty();
     }

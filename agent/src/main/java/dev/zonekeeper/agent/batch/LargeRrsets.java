@@ -1,0 +1,137 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.RrsetCopies;
+import dev.zonekeeper.dns.RrsetCopies.Rrset;
+import dev.zonekeeper.dns.UpdatedNames;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+import org.xbill.DNS.Name;
+
+/**
+ * Bounds the memory that {@code named} needs for {@linkplain RrsetCopies copies of large RRsets}: a
+ * journal that takes more than a member has keeps that member from leading any zone.
+ *
+ * <p>To ask for each RRset would take longer than the updates do. So lots are drawn until one is
+ * found to be large; from then on all that this key does in this zone is counted. Thread-safe.
+ */
+final class LargeRrsets {
+
+  /** named writes a zone to its file so long after a change, at the latest. */
+  static final Duration PERIOD = Duration.ofMinutes(15);
+
+  /** Octets of all in a period. Each may have as many as he leaves free. */
+  private static final long ALL = 128 << 20;
+
+  /** Whatever the others have taken. */
+  private static final long OF_EACH = 1 << 20;
+
+  /** One record in so many is drawn: 8 MiB go unnoticed, 128 MiB once in ten million times. */
+  private static final int ONE_IN = 128;
+
+  /** Octets of a zone that is transferred for each lot that falls on a hidden RRset. */
+  private static final int SMALL_ZONE = 1 << 20;
+
+  private record Writer(Name key, Name zone) {}
+
+  private final NamedZones zones;
+  private final BiPredicate<Name, Name> hasRights;
+  private final Map<Writer, Long> taken = new HashMap<>();
+  private long free;
+  private long since;
+
+  /**
+   * @param hasRights whether a key, the first, may change anything in a zone
+   */
+  LargeRrsets(NamedZones zones, BiPredicate<Name, Name> hasRights, long nanos) {
+    this.hasRights = hasRights;
+    this.zones = zones;
+    begin(nanos);
+  }
+
+  /**
+   * Whether updates may go to named as one. If so they are counted, whatever it will say.
+   *
+   * @param updates of one key and one zone, of which no other is at named
+   * @param nanos now, as by {@link System#nanoTime}
+   */
+  boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
+    Writer writer = new Writer(updates.getFirst().key().name(), updates.getFirst().zone());
+    List<byte[]> messages = updates.stream().map(ClientUpdate::message).toList();
+    if (!isCounted(writer, nanos) && !drawsLarge(writer, messages)) {
+      return true;
+    }
+    RrsetCopies copies = new RrsetCopies(messages);
+    ask(writer.zone, copies).forEach(copies::assumeLargest);
+    return take(writer, copies.octets());
+  }
+
+  private boolean drawsLarge(Writer writer, List<byte[]> messages)
+      throws IOException, InterruptedException {
+    RrsetCopies copies = new RrsetCopies(messages.stream().filter(LargeRrsets::isDrawn).toList());
+    Name zone = writer.zone;
+    if (copies.rrsets().isEmpty() || !hasRights.test(writer.key, zone)) {
+      return false;
+    }
+    Set<Rrset> hidden = ask(zone, copies);
+    AtomicLong transferred = new AtomicLong();
+    if (!hidden.isEmpty() && zones.soa(zone).isPresent()) {
+      zones.transfer(
+          zone,
+          message -> {
+            copies.takeTransferred(hidden, message);
+            transferred.addAndGet(message.length);
+          });
+    }
+    return copies.octets().now() > 0 || transferred.get() > SMALL_ZONE;
+  }
+
+  private static boolean isDrawn(byte[] update) {
+    return ThreadLocalRandom.current().nextInt(ONE_IN) < UpdatedNames.atMost(update);
+  }
+
+  /** Returns those of which named does not tell. */
+  private Set<Rrset> ask(Name zone, RrsetCopies copies) throws IOException, InterruptedException {
+    Set<Rrset> hidden = new TreeSet<>();
+    for (Rrset rrset : copies.rrsets()) {
+      Optional<byte[]> answer = zones.at(zone, rrset.owner(), rrset.type());
+      if (answer.isEmpty() || !copies.take(rrset, answer.get())) {
+        hidden.add(rrset);
+      }
+    }
+    return hidden;
+  }
+
+  private synchronized boolean isCounted(Writer writer, long nanos) {
+    if (nanos - since > PERIOD.toNanos()) {
+      begin(nanos);
+    }
+    return taken.containsKey(writer);
+  }
+
+  private void begin(long nanos) {
+    taken.clear();
+    free = ALL;
+    since = nanos;
+  }
+
+  private synchronized boolean take(Writer writer, RrsetCopies.Octets octets) {
+    long more = octets.replayed();
+    long his = taken.computeIfAbsent(writer, _ -> 0L) + more;
+    if (octets.now() > ALL / 2 || (more > 0 && his > Math.max(OF_EACH, free - more))) {
+      return false;
+    }
+    taken.put(writer, his);
+    free -= more;
+    return true;
+  }
+}

@@ -1,0 +1,147 @@
+package dev.zonekeeper.dns;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+/**
+ * The memory that an UPDATE takes {@code named} for large RRsets. It copies an RRset for each
+ * record that it adds or deletes there, and keeps all copies until the update is done. When it
+ * replays the journal it copies once for each run of such records, and keeps all until the
+ * journal's end.
+ */
+public final class RrsetCopies {
+
+  /** An RRset with no more octets of data is not large. 100 addresses of IPv6 have 1,600. */
+  public static final int SMALL = 2048;
+
+  /** Of these no RRset is large, or there is none. */
+  private static final Set<Integer> SMALL_TYPES =
+      Set.of(Type.A, Type.AAAA, Type.CNAME, Type.DNAME, Type.SOA, Type.OPT, 0);
+
+  /** The records of one owner and type (RFC 9499 section 5). */
+  public record Rrset(Name owner, int type) implements Comparable<Rrset> {
+    @Override
+    public int compareTo(Rrset other) {
+      return type == other.type ? owner.compareTo(other.owner) : Integer.compare(type, other.type);
+    }
+  }
+
+  /**
+   * Octets in copies of large RRsets.
+   *
+   * @param now while the update is applied
+   * @param replayed when it is read from the journal
+   */
+  public record Octets(long now, long replayed) {}
+
+  private record Change(Rrset rrset, boolean adds, int octets) {}
+
+  private final List<Change> changes = new ArrayList<>();
+  private final Map<Rrset, Integer> sizes = new TreeMap<>();
+
+  /** For updates that are applied as one, to a zone of which nothing is known yet. */
+  public RrsetCopies(List<byte[]> updates) {
+    for (byte[] update : updates) {
+      RecordCursor record = new RecordCursor(update);
+      while (record.next()) {
+        Name owner = mayCopyMuch(record) ? record.owner() : null;
+        if (owner != null) {
+          Rrset rrset = new Rrset(owner, record.type());
+          changes.add(new Change(rrset, record.dclass() == DClass.IN, octets(update, record)));
+          sizes.put(rrset, 0);
+        }
+      }
+    }
+  }
+
+  private static boolean mayCopyMuch(RecordCursor record) {
+    boolean isMeta = record.type() >= 128 && record.type() <= 255; // RFC 6895 section 3.1
+    return record.section() == RecordCursor.AUTHORITY
+        && record.dclass() != DClass.ANY
+        && !isMeta
+        && !SMALL_TYPES.contains(record.type());
+  }
+
+  private static int octets(byte[] message, RecordCursor record) {
+    try {
+      return ZoneRecords.data(message, record).length;
+    } catch (IOException e) {
+      return record.dataLength(); // named will not take it
+    }
+  }
+
+  /** Those whose size matters. */
+  public List<Rrset> rrsets() {
+    return List.copyOf(sizes.keySet());
+  }
+
+  /**
+   * Takes in the answer to the question for an RRset.
+   *
+   * @return false: it does not tell, as below a delegation or a DNAME
+   */
+  public boolean take(Rrset rrset, byte[] answer) {
+    if (Wire.isTruncated(answer)) {
+      assumeLargest(rrset);
+      return true;
+    }
+    int size = 0;
+    RecordCursor record = new RecordCursor(answer);
+    while (record.next() && record.section() != RecordCursor.ADDITIONAL) {
+      if (record.type() == Type.DNAME) {
+        return false;
+      }
+      if (record.type() == rrset.type && rrset.owner.equals(record.owner())) {
+        size += octets(answer, record);
+      }
+    }
+    sizes.put(rrset, size);
+    return size > 0 || Wire.isAuthoritative(answer);
+  }
+
+  /** Takes in what a message of the zone's transfer has of RRsets of which no answer tells. */
+  public void takeTransferred(Set<Rrset> hidden, byte[] message) {
+    RecordCursor record = new RecordCursor(message);
+    while (record.next() && record.section() == RecordCursor.ANSWER) {
+      Rrset rrset = new Rrset(record.owner(), record.type());
+      if (rrset.owner != null && hidden.contains(rrset)) {
+        sizes.merge(rrset, octets(message, record), Integer::sum);
+      }
+    }
+  }
+
+  /** Counts an RRset as if it filled a message. */
+  public void assumeLargest(Rrset rrset) {
+    sizes.put(rrset, Wire.MAX_MESSAGE);
+  }
+
+  /**
+   * In a zone that has what was taken in. No deletion is counted on to make an RRset smaller: it
+   * may find nothing, and what is deleted and added again is not in the journal.
+   */
+  public Octets octets() {
+    Map<Rrset, Integer> grown = new TreeMap<>(sizes);
+    long now = 0;
+    long replayed = 0;
+    Change last = null;
+    for (Change change : changes) {
+      int size = grown.get(change.rrset);
+      if (size > SMALL) {
+        boolean goesOn =
+            last != null && last.adds == change.adds && last.rrset.equals(change.rrset);
+        now += size;
+        replayed += goesOn ? 0 : size;
+      }
+      grown.put(change.rrset, change.adds ? size + change.octets : size);
+      last = change;
+    }
+    return new Octets(now, replayed);
+  }
+}
