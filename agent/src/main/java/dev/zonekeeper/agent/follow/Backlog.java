@@ -197,6 +197,24 @@ final class Backlog {
   /** Nobody counts on any of it any more. */
   void clear() {
     unpulled.forEach(each -> log.orElseThrow().remove(each.entry()));
+    forget();
+  }
+
+  /**
+   * All of it stays in the log, for another backlog to begin with.
+   *
+   * @return empty, and nothing has changed, if it is not known to be on the disk
+   */
+  Optional<List<ChangeLog.Entry>> handOver() throws InterruptedException {
+    List<ChangeLog.Entry> all = unpulled.stream().map(Unpulled::entry).toList();
+    if (isDoubtful || !(durable.equals(tail()) || force(all.getLast()))) {
+      return Optional.empty();
+    }
+    forget();
+    return Optional.of(all);
+  }
+
+  private void forget() {
     unpulled.clear();
     octets = 0;
     durable = Optional.empty();

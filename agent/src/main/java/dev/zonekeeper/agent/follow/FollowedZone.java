@@ -401,6 +401,16 @@ final class FollowedZone implements Puller.Zone {
     }
   }
 
+  /** See {@link Backlog#handOver}. */
+  Optional<List<ChangeLog.Entry>> handOverBacklog() throws InterruptedException {
+    lock.lock();
+    try {
+      return backlog.handOver();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** What the log has is of no use: the zone is no more, or the data that it follows on. */
   void drop() {
     lock.lock();

@@ -46,12 +46,13 @@ public final class Follower {
   private final LongAdder nanosToConfirm = new LongAdder();
   private final Map<Name, FollowedZone> zones = new ConcurrentHashMap<>();
 
-  /** What was in the log when this member began, of zones that it does not have yet. */
+  /** What is in the log of zones that this member does not have yet, or has as gone. */
   private final Map<Name, List<ChangeLog.Entry>> found = new HashMap<>();
 
   /** The zones, with their ids, for which that is kept after it has begun. */
   private final Map<Name, String> going = new HashMap<>();
 
+  private Map<Name, String> inCatalog = Map.of();
   private boolean begun;
   private volatile Set<Name> beingMade = Set.of();
 
@@ -89,7 +90,8 @@ public final class Follower {
   /**
    * The zones that the local named has. One whose id has changed is another zone. None is gone
    * before {@link #hasBegun}: a start that fails must not take along what was confirmed. Nor must a
-   * catalog that turns out not to be committed: named gets what is in the log of a zone that goes.
+   * catalog that turns out not to be committed: named gets what is in the log of a zone that goes,
+   * and what it does not take in a moment stays there while the catalog has the zone.
    *
    * @param present the id of each
    */
@@ -100,7 +102,7 @@ public final class Follower {
     for (FollowedZone zone : List.copyOf(zones.values())) {
       if (begun && !zone.id().equals(present.get(zone.name()))) {
         zone.lead(); // it confirms nothing more
-        if (!zone.pulledAll(deadline) && !isGivenUp) {
+        if (!zone.pulledAll(deadline) && !keepsLogOf(zone) && !isGivenUp) {
           // The catalog may not be committed: nobody must count on what is thrown away here.
           isGivenUp = onLoss.test(zone.name());
         }
@@ -112,6 +114,16 @@ public final class Follower {
       log.ifPresent(ChangeLog::endSegment);
     }
     present.forEach((zone, id) -> zones.computeIfAbsent(zone, name -> begin(name, id)));
+  }
+
+  private boolean keepsLogOf(FollowedZone zone) throws InterruptedException {
+    Optional<List<ChangeLog.Entry>> left =
+        zone.id().equals(inCatalog.get(zone.name())) ? zone.handOverBacklog() : Optional.empty();
+    if (left.isPresent()) {
+      found.put(zone.name(), left.get());
+      going.put(zone.name(), zone.id());
+    }
+    return left.isPresent();
   }
 
   /**
@@ -140,6 +152,7 @@ public final class Follower {
    * @param known the id of each zone in the catalog, be it gone or not
    */
   public synchronized void catalogHas(Map<Name, String> known) {
+    inCatalog = known;
     if (going.entrySet().retainAll(known.entrySet())) {
       dropFound();
     }

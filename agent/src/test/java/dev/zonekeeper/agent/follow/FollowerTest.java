@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +30,7 @@ class FollowerTest {
 
   private final FakeZones named = new FakeZones();
   private final ChangesToHold changes = new ChangesToHold(ZONE);
+  private final List<Name> lost = new ArrayList<>();
   private MemberHome home;
   private ChangeLog log;
   private Follower follower;
@@ -38,6 +41,7 @@ class FollowerTest {
       before.force(before.write(1, changes.step(SERIAL, SERIAL + 1)).orElseThrow());
     }
     named.serial = OptionalLong.of(SERIAL);
+    named.hasData = true;
     home = MemberHome.open("primary-0", folder, new SecureRandom());
     log = open();
     follower =
@@ -48,7 +52,7 @@ class FollowerTest {
             () -> new Sender("primary-0", "x"),
             Duration.ofSeconds(1),
             Optional.of(log),
-            _ -> true);
+            lost::add);
     follower.hasBegun(Map.of(ZONE, "1"));
   }
 
@@ -75,6 +79,29 @@ class FollowerTest {
     serve("2");
 
     assertThat(follower.changesFrom(ZONE, SERIAL)).isEmpty();
+    try (ChangeLog again = open()) {
+      assertThat(again.found()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_zone_that_goes_before_named_has_pulled_it_is_no_loss() throws Exception {
+    serve("1");
+
+    follower.zones(Map.of());
+    serve("1");
+
+    assertThat(lost).isEmpty();
+    assertThat(follower.changesFrom(ZONE, SERIAL)).isEqualTo(changes.steps(SERIAL, SERIAL + 1));
+  }
+
+  @Test
+  void what_was_kept_of_it_ends_when_it_leaves_the_catalog() throws Exception {
+    serve("1");
+    follower.zones(Map.of());
+
+    follower.catalogHas(Map.of());
+
     try (ChangeLog again = open()) {
       assertThat(again.found()).isEmpty();
     }
