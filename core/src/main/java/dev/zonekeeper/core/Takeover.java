@@ -36,6 +36,7 @@ sealed interface Takeover {
       return new No(
           "it is not in the in-sync set "
               + lease.inSyncNames()
+              + (lease.inSyncNames().contains(s.self.name()) ? " with the data it has now" : "")
               + ", so it may not lead; "
               + leaderOf(lease));
     }

@@ -39,6 +39,7 @@ class WhoMayTakeOverTest {
     Play c = Play.started(C).sees(lease(7).released().inSync(A, OLD_C).build());
     assertThat(c.role()).isEqualTo(new Role.Following());
     assertThat(c.proposes()).isFalse();
+    assertThat(c.standing().why()).contains("[a, c] with the data it has now");
   }
 
   @Test
