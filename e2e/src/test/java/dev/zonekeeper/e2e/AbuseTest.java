@@ -103,7 +103,7 @@ final class AbuseTest {
         .isPositive();
     assertThat(Metrics.of(leader).sum("zonekeeper_held_back", "who=\"zone example.com.\"")).isOne();
     assertThat(cluster.zonekeeper("status").out())
-        .contains(leader.name() + " holds back zone example.com.: an update that changes too many");
+        .contains(leader.name() + " holds back zone example.com.: an update was refused that");
     for (int i = 0; i < 110; i += 55) {
       String[] some = names.subList(i, i + 55).toArray(String[]::new);
       Updates.sendUntilTaken(leader.dnsAddress(), () -> Updates.delete(key, some));
