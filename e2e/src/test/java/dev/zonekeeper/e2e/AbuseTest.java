@@ -103,7 +103,8 @@ final class AbuseTest {
         .isPositive();
     assertThat(Metrics.of(leader).sum("zonekeeper_held_back", "who=\"zone example.com.\"")).isOne();
     assertThat(cluster.zonekeeper("status").out())
-        .contains(leader.name() + " holds back zone example.com.: an update was refused that");
+        .contains(leader.name() + " holds back zone example.com.: an update was refused that")
+        .contains("would take too much of named's time or memory");
     for (int i = 0; i < 110; i += 55) {
       String[] some = names.subList(i, i + 55).toArray(String[]::new);
       Updates.sendUntilTaken(leader.dnsAddress(), () -> Updates.delete(key, some));
