@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +41,6 @@ final class NamedKeeper {
   /** It loads ten times as many, where nothing else is to be done. */
   private static final long BYTES_PER_MILLI = 2_000;
 
-  private static final Duration CLOCK_STEP = Duration.ofSeconds(1);
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
   /** What others want to know of it. */
@@ -74,9 +72,6 @@ final class NamedKeeper {
   private volatile Set<Name> answered;
   private volatile boolean healthy;
   private volatile boolean stopping;
-
-  /** By how much the time of day was ahead of the clock that never goes back; for one thread. */
-  private long clockAhead = Long.MIN_VALUE / 2;
 
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
@@ -110,12 +105,13 @@ final class NamedKeeper {
 
   /** Watches named until interrupted. */
   void watch() throws InterruptedException {
+    ClockWatch clock = new ClockWatch(server.rndc()::reconfig);
     while (!Thread.interrupted()) {
       Thread.sleep(PROBE_EVERY);
       if (!server.isRunning() || server.isStarting() || stopping) {
         continue;
       }
-      setTimersAnew();
+      clock.look(System.currentTimeMillis(), System.nanoTime());
       // Thousands of keys take it seconds to read, and would take the next leader's as long.
       Optional<Duration> reading =
           server.isReconfiguring() ? Optional.of(processorTime()) : Optional.empty();
@@ -127,23 +123,6 @@ final class NamedKeeper {
           setHealthy(false);
           killLater();
         }
-      }
-    }
-  }
-
-  /**
-   * Some of BIND's timers go by the time of day, and stand still for as long as that was put back.
-   */
-  private void setTimersAnew() {
-    long ahead = System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    boolean isPutBack = ahead < clockAhead - CLOCK_STEP.toMillis();
-    clockAhead = ahead;
-    if (isPutBack) {
-      LOG.warn("the clock was put back");
-      try {
-        server.rndc().reconfig();
-      } catch (IOException e) {
-        LOG.warn("named does not set its timers anew: {}", e.getMessage());
       }
     }
   }
