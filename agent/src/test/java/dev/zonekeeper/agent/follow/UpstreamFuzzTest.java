@@ -55,6 +55,8 @@ class UpstreamFuzzTest {
   private static final TsigKey NEXT =
       new TsigKey(Name.fromConstantString("next."), "hmac-sha256", new byte[32]);
 
+  private boolean isClosed;
+
   @TempDir private Path folder;
   private MemberHome home;
   private Upstream upstream;
@@ -122,6 +124,12 @@ class UpstreamFuzzTest {
     }
   }
 
+  @Test
+  void whoGetsNoAnswerIsNotLeftWaiting() throws Exception {
+    assertThat(answers(originals().getLast())).isEmpty();
+    assertThat(isClosed).isTrue();
+  }
+
   /** Under no good signature, unless the damage has undone itself. */
   private void checkStranger(byte[] bytes) throws Exception {
     List<byte[]> answers = answers(bytes);
@@ -174,7 +182,7 @@ class UpstreamFuzzTest {
     return answers;
   }
 
-  private static Exchange exchange(List<byte[]> answers) {
+  private Exchange exchange(List<byte[]> answers) {
     return new Exchange() {
       @Override
       public ClientAddress client() {
@@ -192,7 +200,9 @@ class UpstreamFuzzTest {
       }
 
       @Override
-      public void abort() {}
+      public void abort() {
+        isClosed = true;
+      }
     };
   }
 
