@@ -117,8 +117,12 @@ data:
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
     . /etc/cold/zones
-    cd $volume
     new=new-$ZONEKEEPER_TERM
+    if ! timeout --foreground -s KILL 20 mkdir -p "$volume/$new"; then
+      echo "the volume hangs or cannot be written here; another replica will try" >&2
+      exit 1
+    fi
+    cd $volume
     rm -rf "$new"
     mkdir -p "$new/old"
     look # after a change, so that no cache answers
