@@ -118,7 +118,6 @@ public final class Upstream implements Handler {
         || key.isEmpty()
         || key.get().tsig().verify(message, bytes, null) != Rcode.NOERROR) {
       LOG.debug("not from this member's named: {}", exchange.client());
-      exchange.abort(); // or from it, and the clock has jumped since: it must not wait
       return;
     }
     // It makes a connection for each transfer. Thousands of ports that are taken for a minute each

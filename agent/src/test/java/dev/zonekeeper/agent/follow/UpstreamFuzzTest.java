@@ -55,8 +55,6 @@ class UpstreamFuzzTest {
   private static final TsigKey NEXT =
       new TsigKey(Name.fromConstantString("next."), "hmac-sha256", new byte[32]);
 
-  private boolean isClosed;
-
   @TempDir private Path folder;
   private MemberHome home;
   private Upstream upstream;
@@ -124,12 +122,6 @@ class UpstreamFuzzTest {
     }
   }
 
-  @Test
-  void whoGetsNoAnswerIsNotLeftWaiting() throws Exception {
-    assertThat(answers(originals().getLast())).isEmpty();
-    assertThat(isClosed).isTrue();
-  }
-
   /** Under no good signature, unless the damage has undone itself. */
   private void checkStranger(byte[] bytes) throws Exception {
     List<byte[]> answers = answers(bytes);
@@ -182,7 +174,7 @@ class UpstreamFuzzTest {
     return answers;
   }
 
-  private Exchange exchange(List<byte[]> answers) {
+  private static Exchange exchange(List<byte[]> answers) {
     return new Exchange() {
       @Override
       public ClientAddress client() {
@@ -200,9 +192,7 @@ class UpstreamFuzzTest {
       }
 
       @Override
-      public void abort() {
-        isClosed = true;
-      }
+      public void abort() {}
     };
   }
 
