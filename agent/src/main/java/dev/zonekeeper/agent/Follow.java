@@ -3,6 +3,7 @@ package dev.zonekeeper.agent;
 import dev.zonekeeper.agent.changes.ChangeLog;
 import dev.zonekeeper.agent.elect.LeaderView;
 import dev.zonekeeper.agent.follow.Follower;
+import dev.zonekeeper.agent.follow.Heed;
 import dev.zonekeeper.agent.follow.Resync;
 import dev.zonekeeper.agent.follow.Upstream;
 import dev.zonekeeper.agent.home.MemberHome;
@@ -34,6 +35,7 @@ final class Follow implements AutoCloseable {
   private final Peers peers;
   private final String self;
   private final Resync resync;
+  private final Heed heed;
   private final Follower follower;
   private final Optional<ChangeLog> log;
   private final Upstream upstream;
@@ -77,7 +79,9 @@ final class Follow implements AutoCloseable {
               safe(zone);
               onSafe.accept(zone);
             });
-    this.follower = new Follower(leader, named, resync, sender, patience, log, onLoss);
+    this.heed =
+        new Heed(named, () -> leader.leader().filter(l -> !l.member().equals(self)).isPresent());
+    this.follower = new Follower(leader, heed, resync, sender, patience, log, onLoss);
     this.log = log;
     server.log().onTransferEnd(this::transferEnded);
     this.upstream = new Upstream(follower, named, resync, this::toLeader, keys);
@@ -86,7 +90,7 @@ final class Follow implements AutoCloseable {
             new InetSocketAddress(Addresses.LOOPBACK, port),
             EnumSet.allOf(DnsServer.Transport.class),
             ServerLimits.DEFAULT,
-            upstream);
+            heed.at(upstream));
   }
 
   Follower follower() {
@@ -108,12 +112,18 @@ final class Follow implements AutoCloseable {
     return upstream.isBusy();
   }
 
+  /** Whether named fetches nothing any more, whatever it is told. */
+  boolean isUnheeded() {
+    return heed.isGone();
+  }
+
   void zones(Map<Name, String> ids) throws InterruptedException {
     follower.zones(ids);
   }
 
   /** Nothing that was known of the zones holds any more; whoever leads will say what there is. */
   void forget() {
+    heed.forget();
     follower.forget();
   }
 

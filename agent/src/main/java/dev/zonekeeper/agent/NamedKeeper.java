@@ -19,13 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
 
 /**
  * Keeps this member's named running, in the role and with the zones it shall have. A named that
- * died is started again, with longer and longer pauses; one that does not answer is killed first.
+ * died is started again, with longer and longer pauses; one that does not answer, or does not
+ * follow, is killed first.
  */
 final class NamedKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(NamedKeeper.class);
@@ -103,8 +105,12 @@ final class NamedKeeper {
     prepareOtherRole();
   }
 
-  /** Watches named until interrupted. */
-  void watch() throws InterruptedException {
+  /**
+   * Watches named until interrupted.
+   *
+   * @param fetchesNothing whether it is told of changes in vain
+   */
+  void watch(BooleanSupplier fetchesNothing) throws InterruptedException {
     ClockWatch clock = new ClockWatch(server.rndc()::reconfig);
     while (!Thread.interrupted()) {
       Thread.sleep(PROBE_EVERY);
@@ -112,6 +118,11 @@ final class NamedKeeper {
         continue;
       }
       clock.look(System.currentTimeMillis(), System.nanoTime());
+      if (role == ZoneRole.SECONDARY && fetchesNothing.getAsBoolean()) {
+        LOG.warn("killing named, which is told of changes and asks for none");
+        server.kill();
+        continue;
+      }
       // Thousands of keys take it seconds to read, and would take the next leader's as long.
       Optional<Duration> reading =
           server.isReconfiguring() ? Optional.of(processorTime()) : Optional.empty();

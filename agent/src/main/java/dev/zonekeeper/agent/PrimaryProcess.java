@@ -254,7 +254,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private void startThreads() {
     threads.start("election", () -> election.run(member));
     threads.start("lease-watch", lease::watch);
-    threads.start("named-watch", named::watch);
+    threads.start("named-watch", () -> named.watch(follow::isUnheeded));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("growth-watch", growth::watch);
