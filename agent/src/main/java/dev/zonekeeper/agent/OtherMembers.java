@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class OtherMembers {
   private static final Logger LOG = LoggerFactory.getLogger(OtherMembers.class);
   private static final Duration QUESTION_LIMIT = Duration.ofMillis(500);
+  private static final Duration ERRAND_LIMIT = Duration.ofSeconds(2);
 
   private record Heard(MemberId id, long at) {}
 
@@ -189,6 +190,12 @@ final class OtherMembers {
     return Optional.of(answers);
   }
 
+  /** Has that member do something at the lease store, and returns its answer. */
+  Map<String, String> send(String member, Map<String, String> errand)
+      throws IOException, InterruptedException {
+    return parts.peers().ask(member, own.get().with(errand).values(), ERRAND_LIMIT).values();
+  }
+
   /** Tells the leader what this member is. Blocks until it has answered, or does not. */
   void tellLeader() {
     Optional<String> leader = election.standing().leaderName();
@@ -204,12 +211,16 @@ final class OtherMembers {
     }
   }
 
-  /** Whom the lease has in the primary set, and whom the cluster file would have there. */
   private void askAll(Consumer<Facts> answered) {
+    parts.peers().askAll(all(), own.get().values(), QUESTION_LIMIT, answered);
+  }
+
+  /** Whom the lease has in the primary set, and whom the cluster file would have there. */
+  Set<String> all() {
     Standing standing = election.standing();
     Set<String> names = new HashSet<>(standing.primaries());
     names.addAll(standing.settings().wantedPrimaries());
     names.remove(parts.name());
-    parts.peers().askAll(names, own.get().values(), QUESTION_LIMIT, answered);
+    return names;
   }
 }

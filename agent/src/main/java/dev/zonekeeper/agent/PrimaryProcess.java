@@ -5,7 +5,9 @@ import dev.zonekeeper.agent.changes.ChangeLog;
 import dev.zonekeeper.agent.commit.CommitDesk;
 import dev.zonekeeper.agent.commit.CommitSettings;
 import dev.zonekeeper.agent.elect.ElectionLoop;
+import dev.zonekeeper.agent.elect.Errands;
 import dev.zonekeeper.agent.elect.LeaseKeeper;
+import dev.zonekeeper.agent.elect.SharedAccess;
 import dev.zonekeeper.agent.follow.Follower;
 import dev.zonekeeper.agent.gateway.AtLimit;
 import dev.zonekeeper.agent.gateway.Gateway;
@@ -86,6 +88,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final GatewayCounters counters = new GatewayCounters(metrics);
   private final ElectionLoop election;
+  private final SharedAccess store;
   private final LeaseKeeper lease;
   private final CommitDesk desk;
   private final Follow follow;
@@ -114,9 +117,14 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 MemberParts.now()),
             MemberParts::now,
             TICK);
-    this.lease = new LeaseKeeper(parts.leaseStore(), election::post, LEASE_LOOK);
-    ForeignNotifier foreign = new ForeignNotifier(parts.cluster()::current);
     Late<PrimaryMember> hands = new Late<>();
+    this.store =
+        new SharedAccess(
+            parts.leaseStore(),
+            () -> hands.get().orElseThrow().others().all(),
+            (to, errand) -> hands.get().orElseThrow().others().send(to, errand));
+    this.lease = new LeaseKeeper(store, election::post, LEASE_LOOK);
+    ForeignNotifier foreign = new ForeignNotifier(parts.cluster()::current);
     this.named =
         new NamedKeeper(
             parts.server(),
@@ -346,6 +354,19 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   @Override
   public void heard(Sender from, Facts facts) {
     member.others().heard(from, facts);
+  }
+
+  @Override
+  public Map<String, String> errand(Map<String, String> facts) {
+    Facts asked = new Facts(facts);
+    if (!Errands.isOne(facts) || !parts.peers().isOfThisCluster(asked)) {
+      return Map.of();
+    }
+    Map<String, String> answer = store.run(facts);
+    if (asked.takesWrites() && !ending && member.facts().is("ready")) {
+      store.askForTheLead(parts.home().id(), answer);
+    }
+    return answer;
   }
 
   @Override

@@ -275,7 +275,7 @@ final class KubernetesFaultsTest {
   }
 
   @Test
-  @Order(16)
+  @Order(14)
   void the_primary_set_grows_and_shrinks() {
     DEEDS.whileClientsWrite(
         "from 3 primaries to 4, to 1, to 3",
@@ -288,6 +288,26 @@ final class KubernetesFaultsTest {
           cluster.awaitWhole();
           cluster.scale(3, 2);
           cluster.awaitWhole();
+        });
+  }
+
+  /** The tokens of all pods that run are void then. */
+  @Test
+  @Order(16)
+  void members_whose_account_was_made_anew_make_the_lease_again_and_give_a_new_pod_the_lead() {
+    DEEDS.whileClientsWrite(
+        "the account made anew, the Lease and a standby's volume deleted",
+        (cluster, leader) -> {
+          cluster.remakeAccount();
+          cluster.awaitThat(
+              leader + " is refused",
+              () -> cluster.kubectl("logs", leader).run().out().contains("HTTP 401"));
+          String pod = cluster.standby(leader);
+          cluster.kubectl("delete", "lease", KubernetesRelease.NAME).run().expect(0);
+          cluster.kubectl("delete", "pvc", "data-" + pod, "--wait=false").run().expect(0);
+          cluster.kubectl("delete", "pod", pod).run().expect(0);
+          cluster.awaitThat(pod + " leads", () -> cluster.isLedBy(pod));
+          cluster.restartPrimaries();
         });
   }
 

@@ -386,6 +386,12 @@ final class KubernetesRelease implements AutoCloseable {
     awaitRollout();
   }
 
+  /** Deletes the members' service account, and has it made again. */
+  void remakeAccount() {
+    kubectl("delete", "serviceaccount", NAME).run().expect(0);
+    apply();
+  }
+
   /** Has all primaries replaced, one after the other; returns when the last one is. */
   void restartPrimaries() {
     kubectl("rollout", "restart", "statefulset/" + NAME + "-primary").run().expect(0);
@@ -456,6 +462,15 @@ final class KubernetesRelease implements AutoCloseable {
   /** The lease's holder, or the empty string. */
   String leader() {
     return lease().path("spec").path("holderIdentity").asText("");
+  }
+
+  /** Whether there is a lease, and that pod has it. */
+  boolean isLedBy(String pod) {
+    try {
+      return leader().equals(pod);
+    } catch (AssertionError noLease) {
+      return false;
+    }
   }
 
   /** What the ready addresses of a Service are. */

@@ -24,6 +24,11 @@ public final class ApiFailure extends IOException {
     return code == NO_ANSWER;
   }
 
+  /** The token is void, as when its service account was deleted. */
+  boolean isUnauthorized() {
+    return code == 401;
+  }
+
   /** There is no such object. */
   boolean isNotFound() {
     return code == 404;

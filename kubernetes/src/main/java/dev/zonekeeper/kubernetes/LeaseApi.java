@@ -1,5 +1,6 @@
 package dev.zonekeeper.kubernetes;
 
+import dev.zonekeeper.cluster.lease.LeaseStore;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * The requests about one Lease object.
@@ -26,7 +28,7 @@ record LeaseApi(Api api, String namespace, String name, Map<String, String> labe
 
   /** The object as it is now, not as some cache has it. */
   Optional<Lease> get() throws IOException {
-    return Optional.ofNullable(api.call("read lease " + name, () -> resource().get()));
+    return Optional.ofNullable(call("read lease " + name, () -> resource().get()));
   }
 
   /** An object of this name that is not there yet. */
@@ -41,21 +43,29 @@ record LeaseApi(Api api, String namespace, String name, Map<String, String> labe
   }
 
   Lease create(Lease object) throws IOException {
-    return api.call(
+    return call(
         "make lease " + name,
         () -> api.client().leases().inNamespace(namespace).resource(object).create());
   }
 
   /** Replaces the object of exactly this uid and resource version. */
   Lease replace(Lease object) throws IOException {
-    return api.call(
+    return call(
         "write lease " + name,
         () -> api.client().leases().inNamespace(namespace).resource(object).update());
   }
 
   /** Tells of the object as it is, if it is there, and of each change. */
   Watch watch(Watcher<Lease> watcher) throws IOException {
-    return api.call(
+    return call(
         "watch lease " + name, () -> resource().watch(new ListOptionsBuilder().build(), watcher));
+  }
+
+  private <T> T call(String what, Callable<T> request) throws IOException {
+    try {
+      return api.call(what, request);
+    } catch (ApiFailure refused) {
+      throw refused.isUnauthorized() ? new LeaseStore.UnknownCaller(refused) : refused;
+    }
   }
 }

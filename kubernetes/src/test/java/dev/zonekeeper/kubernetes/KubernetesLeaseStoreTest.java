@@ -530,9 +530,11 @@ class KubernetesLeaseStoreTest {
     Files.copy(plane.certificate(), folder.resolve("ca.crt"));
     Path token = Files.writeString(folder.resolve("token"), "expired\n");
     LeaseStore store = ofAccount(folder);
-    assertThatThrownBy(store::read).isInstanceOf(IOException.class).hasMessageContaining("401");
+    assertThatThrownBy(store::read)
+        .isInstanceOf(LeaseStore.UnknownCaller.class)
+        .hasMessageContaining("401");
     assertThatThrownBy(() -> store.compareAndSet(Optional.empty(), lease("a", 1)))
-        .isInstanceOf(IOException.class)
+        .isInstanceOf(LeaseStore.UnknownCaller.class)
         .hasMessageContaining("401");
 
     Files.writeString(token, ControlPlane.ADMIN + "\n");

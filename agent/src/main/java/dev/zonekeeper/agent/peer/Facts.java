@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * and {@code wanted-primaries}, the primary set that its cluster file asks for. {@code kept-epoch}
  * and {@code kept-revision} say which edition of the lease is on its disk. {@code damaged} says
  * that its named could not load all that it had, {@code leaving} that it ends. {@code inventory} is
- * the number of the last one on its disk.
+ * the number of the last one on its disk. {@code errand} asks for an access to the lease store, or
+ * answers it.
  */
 public record Facts(Map<String, String> values) {
   /** The role of a member that only answers queries. */
@@ -70,9 +71,17 @@ public record Facts(Map<String, String> values) {
 
   /** The same with one more. */
   public Facts with(String key, String value) {
-    Map<String, String> more = new HashMap<>(values);
-    more.put(key, value);
-    return new Facts(more);
+    return with(Map.of(key, value));
+  }
+
+  /** The same with these, too. */
+  public Facts with(Map<String, String> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    Map<String, String> all = new HashMap<>(values);
+    all.putAll(more);
+    return new Facts(all);
   }
 
   public boolean is(String key) {

@@ -11,6 +11,7 @@ import dev.zonekeeper.dns.Sender;
 import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.Handler;
 import java.io.IOException;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,13 @@ public final class PeerServer implements Handler {
   public interface Services {
     /** Takes a heartbeat. */
     void heard(Sender from, Facts facts);
+
+    /**
+     * Takes what a member wants done at the lease store, and returns the answer: none, as a rule.
+     */
+    default Map<String, String> errand(Map<String, String> facts) {
+      return Map.of();
+    }
 
     /** Answers a commit request; may block for the sync time-out. */
     Confirmation confirm(CommitRequest request) throws InterruptedException;
@@ -94,7 +102,8 @@ public final class PeerServer implements Handler {
           exchange.answer(codec.encodeAnswer(message, services.confirm(request)));
       case Heartbeat heartbeat -> {
         services.heard(heartbeat.from(), new Facts(heartbeat.facts()));
-        exchange.answer(codec.encodeAnswer(message, own.get().values()));
+        Map<String, String> done = services.errand(heartbeat.facts());
+        exchange.answer(codec.encodeAnswer(message, own.get().with(done).values()));
       }
     }
   }

@@ -223,13 +223,6 @@ final class ReleaseFaults {
           before.restore();
           cluster.handling().restart(true);
           cluster.handling().restart(false);
-          // A leader without rights takes nobody in, nor makes a lease: the rollout would wait for
-          // good.
-          if (cluster.inSync().size() < cluster.shape().primaries()) {
-            for (RemotePod old : cluster.pods()) {
-              cluster.handling().delete(old.name(), Optional.empty());
-            }
-          }
           rollouts.await();
         });
   }

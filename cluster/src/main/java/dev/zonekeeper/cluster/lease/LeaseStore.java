@@ -28,6 +28,15 @@ public interface LeaseStore extends Closeable {
   /** Somebody else was faster; the lease as it is now, or none. */
   record Conflict(Optional<Versioned> now) implements CasResult {}
 
+  /** The store does not know who asks, and has changed nothing. It may know another member. */
+  final class UnknownCaller extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnknownCaller(IOException refusal) {
+      super(refusal.getMessage(), refusal);
+    }
+  }
+
   /** The lease as it is now; empty when there is none. */
   Optional<Versioned> read() throws IOException;
 
