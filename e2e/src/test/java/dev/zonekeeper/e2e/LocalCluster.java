@@ -1,10 +1,12 @@
 package dev.zonekeeper.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.zonekeeper.cli.StatusProbe;
+import dev.zonekeeper.cli.InThisProcess;
 import dev.zonekeeper.cluster.config.AgentFile;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.cluster.config.MemberSettings;
@@ -13,7 +15,9 @@ import dev.zonekeeper.control.MemberProcess;
 import dev.zonekeeper.lab.ClusterStatus;
 import dev.zonekeeper.lab.LabCluster;
 import dev.zonekeeper.lab.Launcher;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,12 +70,10 @@ final class LocalCluster implements AutoCloseable {
   }
 
   private final Path dir;
-  private final LabCluster lab;
   private final MemberLogs logs;
 
   private LocalCluster(Path dir) {
     this.dir = dir;
-    this.lab = new LabCluster(new Launcher(Repository.zonekeeper()), dir);
     this.logs = new MemberLogs(dir);
     OPEN.add(this);
   }
@@ -94,11 +96,11 @@ final class LocalCluster implements AutoCloseable {
     try {
       List<String> all = new ArrayList<>(List.of("--base-port", "" + FreePorts.block(80)));
       all.addAll(List.of(options));
-      cluster.zonekeeper("local up", all.toArray(String[]::new)).expect(0);
+      new LabCluster(new Launcher(Repository.zonekeeper()), cluster.dir).up(all);
       change.accept(cluster);
       cluster.awaitWhole();
       return cluster;
-    } catch (AssertionError | RuntimeException e) {
+    } catch (AssertionError | IOException | InterruptedException | RuntimeException e) {
       String said = cluster.logs.sinceMark(60);
       cluster.close();
       throw new AssertionError("no cluster: " + e.getMessage() + "\n" + said, e);
@@ -164,11 +166,25 @@ final class LocalCluster implements AutoCloseable {
   Program.Outcome zonekeeper(String command, String... arguments) {
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.addAll(List.of(arguments));
-    return Program.of(lab.command(words)).in(Repository.root()).within(START).run();
+    words.addAll(List.of("--dir", dir.toString()));
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    Path build = Repository.build();
+    int exit =
+        assertTimeoutPreemptively(
+            START,
+            () ->
+                InThisProcess.run(
+                    build,
+                    words,
+                    new PrintStream(out, true, UTF_8),
+                    new PrintStream(err, true, UTF_8)),
+            () -> words + " has printed: " + out.toString(UTF_8) + err.toString(UTF_8));
+    return new Program.Outcome(words, exit, out.toString(UTF_8), err.toString(UTF_8));
   }
 
   ClusterStatus status() {
-    return ClusterStatus.parse(StatusProbe.json(dir));
+    return ClusterStatus.parse(InThisProcess.status(dir));
   }
 
   String leader() {

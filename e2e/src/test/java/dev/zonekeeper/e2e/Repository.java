@@ -2,10 +2,13 @@ package dev.zonekeeper.e2e;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Where the tree under test lies. */
 final class Repository {
   private static final Path ROOT = find();
+
+  private static Path build;
 
   private Repository() {}
 
@@ -17,6 +20,15 @@ final class Repository {
   /** The one executable. */
   static Path zonekeeper() {
     return ROOT.resolve("zonekeeper");
+  }
+
+  /** The folder with the build of the sources as they are, made when it is asked for first. */
+  static synchronized Path build() {
+    if (build == null) {
+      Program asked = Program.of(zonekeeper().toString(), "--dist").within(Duration.ofMinutes(10));
+      build = Path.of(asked.run().expect(0).out().strip());
+    }
+    return build;
   }
 
   private static Path find() {
