@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -29,6 +30,9 @@ final class FrameWriter {
   }
 
   private static final int MAX_BATCH = 64 * 1024;
+
+  /** Half of the smallest buffer that Linux gives a socket. */
+  private static final int FITS_ANY_SOCKET = 2048;
 
   private final OutputStream out;
   private final IntConsumer unread;
@@ -68,6 +72,35 @@ final class FrameWriter {
       return !closed;
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * The same without waking another thread, if the message is short and the peer has read all
+   * before it: the system takes it at once then.
+   *
+   * @param isAllRead asked with a lock held
+   */
+  void offer(Outgoing frame, BooleanSupplier isAllRead) {
+    List<Outgoing> batch;
+    lock.lock();
+    try {
+      if (closed
+          || running
+          || frame.message().length > FITS_ANY_SOCKET
+          || !isAllRead.getAsBoolean()) {
+        offer(frame);
+        return;
+      }
+      running = true;
+      add(frame);
+      batch = next();
+    } finally {
+      lock.unlock();
+    }
+    List<Outgoing> more = writeThenNext(batch);
+    if (!more.isEmpty()) {
+      Thread.ofVirtual().name("dns-writer").start(() -> drain(more));
     }
   }
 
@@ -146,7 +179,7 @@ final class FrameWriter {
     count(frame.message().length);
     if (!running) {
       running = true;
-      Thread.ofVirtual().name("dns-writer").start(this::drain);
+      Thread.ofVirtual().name("dns-writer").start(() -> drain(next()));
     }
   }
 
@@ -155,15 +188,22 @@ final class FrameWriter {
     unread.accept(more);
   }
 
-  private void drain() {
+  private void drain(List<Outgoing> first) {
+    List<Outgoing> batch = first;
+    while (!batch.isEmpty()) {
+      batch = writeThenNext(batch);
+    }
+  }
+
+  private List<Outgoing> writeThenNext(List<Outgoing> batch) {
     try {
-      for (var batch = next(); !batch.isEmpty(); batch = next()) {
-        write(batch);
-      }
+      write(batch);
+      return next();
     } catch (IOException e) {
       close();
       next();
       onFailure.accept(e);
+      return List.of();
     }
   }
 

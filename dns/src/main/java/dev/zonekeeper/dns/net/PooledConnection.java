@@ -26,6 +26,9 @@ final class PooledConnection {
   /** When the last answer came, or the first of the messages in flight went. */
   private long heardAt = System.nanoTime();
 
+  /** Whether all messages had been answered, and so read, when the last one came. */
+  private volatile boolean lastCameAlone;
+
   private boolean closed;
 
   PooledConnection(Socket socket, Ending ending) throws IOException {
@@ -53,6 +56,7 @@ final class PooledConnection {
     }
     boolean free = inFlight.putIfAbsent(pending.id(), pending) == null;
     if (free) {
+      lastCameAlone = inFlight.size() == 1;
       lastUsed = System.nanoTime();
     }
     return free;
@@ -76,7 +80,7 @@ final class PooledConnection {
   }
 
   void send(PendingExchange pending) {
-    writer.offer(pending);
+    writer.offer(pending, () -> lastCameAlone);
   }
 
   Optional<PendingExchange> take(int id) {
