@@ -20,6 +20,9 @@ final class Puller {
   private static final Duration LONGEST_LOOK = Duration.ofMillis(20);
   private static final Duration FIRST_LOOK = Duration.ofMillis(4);
 
+  /** While nobody waits for it: named says when a transfer ends, and each look costs both. */
+  private static final Duration IDLE_LOOK = Duration.ofMillis(100);
+
   /**
    * When no change of any zone has come for such a part of the time, there is nothing to gather:
    * perhaps the leader ends.
@@ -138,6 +141,7 @@ final class Puller {
   /** named has ended a transfer, so its serial is worth a look. */
   void transferEnded() {
     hint = true;
+    hurried.signal();
     changed.signalAll();
   }
 
@@ -285,9 +289,13 @@ final class Puller {
   private void awaitHint(Duration pause) throws InterruptedException {
     lock.lock();
     try {
-      long left = pause.toNanos();
-      while (!hint && left > 0) {
-        left = changed.awaitNanos(left);
+      long begun = System.nanoTime();
+      while (!hint) {
+        long left = (isHurried() ? pause : IDLE_LOOK).toNanos() - (System.nanoTime() - begun);
+        if (left <= 0) {
+          break;
+        }
+        hurried.awaitNanos(left);
       }
       hint = false;
     } finally {
