@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -37,11 +38,15 @@ final class ConfigStore {
   /**
    * A configuration that named-checkconf found good.
    *
+   * @param what it is made of
    * @param digest of its text, for comparison
-   * @param logsQueries whether each query is to be logged
    * @param refused what is left out of it
    */
-  record Checked(String digest, Path file, Path keys, boolean logsQueries, Refused refused) {}
+  record Checked(Serving what, String digest, Path file, Path keys, Refused refused) {
+    boolean logsQueries() {
+      return what.queryLog().isPresent();
+    }
+  }
 
   /**
    * Renders and checks, unless the last of this role was the same.
@@ -52,6 +57,11 @@ final class ConfigStore {
    */
   Checked check(ZoneRole role, Serving what, BooleanSupplier mustGiveWay)
       throws BadConfiguration, IOException, InterruptedException {
+    Optional<Checked> before =
+        Optional.ofNullable(checked.get(role)).filter(last -> Files.exists(last.file));
+    if (before.isPresent() && before.get().what.equals(what)) {
+      return before.get(); // a takeover does not wait for megabytes of text
+    }
     String text;
     byte[] secrets;
     Path keysFile;
@@ -63,9 +73,8 @@ final class ConfigStore {
       throw new BadConfiguration(e.getMessage(), List.of());
     }
     String digest = digest(text);
-    Checked before = checked.get(role);
-    if (before != null && before.digest.equals(digest) && Files.exists(before.file)) {
-      return before;
+    if (before.isPresent() && before.get().digest.equals(digest)) {
+      return before.get();
     }
     checked.remove(role);
     if (!Files.exists(keysFile)) {
@@ -80,7 +89,7 @@ final class ConfigStore {
     Map<String, String> wrong =
         settings.serviceAddresses().isEmpty() ? Map.of() : what.options().refused();
     Refused refused = write(new Draft(text, wrong), file, mustGiveWay);
-    Checked good = new Checked(digest, file, keysFile, what.queryLog().isPresent(), refused);
+    Checked good = new Checked(what, digest, file, keysFile, refused);
     checked.put(role, good);
     return good;
   }

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -99,6 +100,16 @@ final class JournalNotes {
   static OptionalLong end(Path journal) throws IOException {
     Span span = span(journal);
     return span.end == 0 ? OptionalLong.empty() : OptionalLong.of(span.to);
+  }
+
+  /** Whether a journal is whole, and leads to that serial or further. */
+  static boolean leadsTo(Path journal, ZoneSerial serial) throws IOException {
+    try (FileChannel file = FileChannel.open(journal, StandardOpenOption.READ)) {
+      Span span = Span.of(file);
+      return span.end != 0 && file.size() >= span.end && !serial.isAfter(new ZoneSerial(span.to));
+    } catch (NoSuchFileException e) {
+      return false;
+    }
   }
 
   /** From which serial on a journal leads; empty as with its {@link #end}. */

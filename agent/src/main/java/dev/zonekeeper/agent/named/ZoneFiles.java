@@ -117,11 +117,11 @@ public final class ZoneFiles {
    */
   public boolean haveAll(Name zone, ZoneSerial served) throws IOException {
     Path journal = journal(zone);
-    OptionalLong changes = JournalNotes.end(journal);
-    boolean isLost = hasLostJournal(zone);
-    if (!isLost && changes.isPresent() && !served.isAfter(new ZoneSerial(changes.getAsLong()))) {
+    if (JournalNotes.leadsTo(journal, served)) {
       return true;
     }
+    OptionalLong changes = JournalNotes.end(journal);
+    boolean isLost = hasLostJournal(zone);
     OptionalLong saved = savedSerial(zone);
     if (saved.isEmpty() && changes.isEmpty()) {
       return !isLost; // nothing has changed since somebody else has written the file
