@@ -11,6 +11,11 @@ sealed interface Authentication {
 
   /** It has, and it is right; answers are signed through this. */
   record Genuine(TsigRr tsig, TsigKey key, Clock clock) implements Authentication {
+    /** Whether it would be found so now, too. */
+    boolean holds(KeyRing keys, Clock now) {
+      return key.equals(keys.find(key.name()).orElse(null)) && tsig.isTimely(now);
+    }
+
     /** A chain for one answer, or for the answers of one transfer. */
     TsigChain answers() {
       return TsigChain.ofAnswers(key, clock, tsig.mac());

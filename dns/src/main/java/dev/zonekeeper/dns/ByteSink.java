@@ -48,12 +48,8 @@ final class ByteSink {
     return u32(value >>> 32).u32(value);
   }
 
-  void putU16At(int at, int value) {
-    Wire.putU16(bytes, at, value);
-  }
-
   byte[] toBytes() {
-    return Arrays.copyOf(bytes, size);
+    return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 
   private void makeRoomFor(int more) {

@@ -24,15 +24,17 @@ public final class ClientUpdate {
   }
 
   /**
-   * Reads an UPDATE and verifies its TSIG record.
+   * Reads an UPDATE, {@linkplain #withoutTail without its tail}, and verifies its TSIG record.
    *
    * @return empty if anything about it is not plainly right: what to say to that is {@code named}'s
    *     to know
    */
-  public static Optional<ClientUpdate> of(byte[] message, KeyRing keys, Clock clock) {
-    return Authentication.of(message, keys, clock) instanceof Authentication.Genuine sender
-        ? UpdateContent.of(message).map(content -> new ClientUpdate(message, content, sender))
-        : Optional.empty();
+  public static Optional<ClientUpdate> of(Request request, KeyRing keys, Clock clock) {
+    if (!(request.authentication(keys, clock) instanceof Authentication.Genuine sender)) {
+      return Optional.empty();
+    }
+    byte[] message = withoutTail(request.message());
+    return UpdateContent.of(message).map(content -> new ClientUpdate(message, content, sender));
   }
 
   /** The message without what stands behind its last record: {@code named} passes over that. */

@@ -45,6 +45,11 @@ public record ClusterKeys(List<TsigKey> all) {
 
   /** The key of that name, whatever its case. */
   public Optional<TsigKey> find(Name name) {
-    return all.stream().filter(key -> key.name().equals(name)).findFirst();
+    for (TsigKey key : all) {
+      if (key.name().equals(name)) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
   }
 }

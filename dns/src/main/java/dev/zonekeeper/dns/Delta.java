@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
-import org.xbill.DNS.Section;
 
 /**
  * A change of a zone from one serial to another: what an IXFR calls a difference sequence (RFC 1995
@@ -95,8 +94,11 @@ public record Delta(
   }
 
   private static List<Delta> net(List<Delta> consecutive) {
+    if (consecutive.size() == 1) {
+      return consecutive;
+    }
     Delta net = condense(consecutive);
-    if (consecutive.size() == 1 || !net.changesCaseAlone()) {
+    if (!net.changesCaseAlone()) {
       return List.of(net);
     }
     int half = consecutive.size() / 2; // most of them have nothing to do with it
@@ -121,9 +123,7 @@ public record Delta(
 
   /** How much a record takes in a message, without name compression. */
   static int octets(Record record) {
-    return record instanceof OpaqueRecord opaque
-        ? opaque.octets()
-        : record.toWire(Section.ANSWER).length;
+    return OpaqueRecord.wireOf(record).length;
   }
 
   private boolean isFollowedBy(Delta next) {
@@ -176,7 +176,7 @@ public record Delta(
     }
 
     private static Key lowered(Record record, int octets) {
-      byte[] wire = record.toWire(Section.ANSWER);
+      byte[] wire = OpaqueRecord.wireOf(record).clone();
       for (int i = 0; i < Math.min(octets, wire.length); i++) {
         wire[i] = wire[i] >= 'A' && wire[i] <= 'Z' ? (byte) (wire[i] + 'a' - 'A') : wire[i];
       }

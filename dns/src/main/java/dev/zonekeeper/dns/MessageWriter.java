@@ -40,7 +40,7 @@ final class MessageWriter {
 
   /** Adds a record if it fits; false if not, and the message is as before. */
   boolean add(int section, Record record) {
-    byte[] wire = record.toWire(section);
+    byte[] wire = OpaqueRecord.wireOf(record);
     int owner = record.getName().length();
     int kept = lengthBeforeQuestionName(wire, owner);
     int size = kept < 0 ? wire.length : kept + 2 + wire.length - owner;

@@ -15,12 +15,29 @@ import org.xbill.DNS.Name;
  * Nothing can be removed through its iterators.
  */
 public final class NameMap<V> extends AbstractMap<Name, V> {
-  private record Key(int digest, Name name) {
+  /** No record: those compare slowly without Java's second compiler. */
+  private static final class Key {
+    private final Name name;
+    private final int digest;
+
+    private Key(Name name) {
+      this.name = name;
+      this.digest = Long.hashCode(UpdatedNames.digest(name.toWireCanonical()));
+    }
+
     /** Null for what is no name, which is in no such map. */
     static Key of(Object any) {
-      return any instanceof Name name
-          ? new Key(Long.hashCode(UpdatedNames.digest(name.toWireCanonical())), name)
-          : null;
+      return any instanceof Name name ? new Key(name) : null;
+    }
+
+    @Override
+    public int hashCode() {
+      return digest;
+    }
+
+    @Override
+    public boolean equals(Object any) {
+      return any instanceof Key other && name.equals(other.name);
     }
   }
 

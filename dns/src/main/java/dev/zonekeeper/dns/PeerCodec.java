@@ -18,7 +18,6 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
-import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 
 /**
@@ -105,7 +104,7 @@ public final class PeerCodec {
    * @throws BadPeerMessage the request is not a message
    */
   public byte[] encodeAnswer(byte[] request, Confirmation confirmation) throws BadPeerMessage {
-    Message asked = parse(request);
+    Peek.Readable asked = peek(request);
     int rcode =
         switch (confirmation.verdict()) {
           case DURABLE -> Rcode.NOERROR;
@@ -120,7 +119,7 @@ public final class PeerCodec {
       options.bytes(
           new ExtendedError(ExtendedError.NOT_READY, confirmation.why()).toOption(MAX_WHY));
     }
-    return sign(answer.opt(UDP_SIZE, options.toBytes()), asked);
+    return sign(answer.opt(UDP_SIZE, options.toBytes()), request);
   }
 
   /**
@@ -153,15 +152,15 @@ public final class PeerCodec {
    * @throws IllegalArgumentException a fact cannot be said on the wire
    */
   public byte[] encodeAnswer(byte[] request, Map<String, String> facts) throws BadPeerMessage {
-    Message asked = parse(request);
+    Peek.Readable asked = peek(request);
     MessageWriter answer = answerTo(asked, Rcode.NOERROR);
     if (!facts.isEmpty()) {
-      answer.chaosText(Section.ANSWER, asked.getQuestion().getName(), FactStrings.toData(facts));
+      answer.chaosText(Section.ANSWER, asked.name(), FactStrings.toData(facts));
     }
-    if (asked.getOPT() != null) {
+    if (asked.ednsUdpSize().isPresent()) {
       answer.opt(UDP_SIZE, new byte[0]);
     }
-    return sign(answer, asked);
+    return sign(answer, request);
   }
 
   /**
@@ -270,26 +269,26 @@ public final class PeerCodec {
         && Arrays.equals(request, Wire.HEADER, end, answer, Wire.HEADER, end);
   }
 
-  private static MessageWriter answerTo(Message asked, int rcode) {
-    Record question = asked.getQuestion();
-    int flags = QR | asked.getHeader().getOpcode() << OPCODE_SHIFT | AA | rcode;
-    return new MessageWriter(asked.getHeader().getID(), flags, UNSIGNED_LIMIT)
-        .question(question.getName(), question.getType(), question.getDClass());
+  private static MessageWriter answerTo(Peek.Readable asked, int rcode) {
+    int flags = QR | asked.opcode() << OPCODE_SHIFT | AA | rcode;
+    return new MessageWriter(asked.id(), flags, UNSIGNED_LIMIT)
+        .question(asked.name(), asked.type(), asked.dclass());
   }
 
-  private byte[] sign(MessageWriter answer, Message asked) throws BadPeerMessage {
-    TSIGRecord request = asked.getTSIG();
-    if (request == null) {
-      throw notSigned();
-    }
-    return TsigChain.ofAnswers(key(request.getName()), CLOCK, request.getSignature())
-        .sign(answer.toBytes());
+  private byte[] sign(MessageWriter answer, byte[] request) throws BadPeerMessage {
+    TsigRr asked = tsig(request);
+    return TsigChain.ofAnswers(key(asked.key()), CLOCK, asked.mac()).sign(answer.toBytes());
   }
 
-  private static Message parse(byte[] bytes) throws BadPeerMessage {
+  private static Peek.Readable peek(byte[] bytes) throws BadPeerMessage {
     if (!(Peek.of(bytes) instanceof Peek.Readable seen) || seen.type() == 0) {
       throw new BadPeerMessage("not a DNS message with a question");
     }
+    return seen;
+  }
+
+  private static Message parse(byte[] bytes) throws BadPeerMessage {
+    peek(bytes);
     Message message;
     try {
       message = new Message(withoutChanges(bytes));

@@ -100,7 +100,7 @@ final class RecordCursor {
     return Wire.name(message, start);
   }
 
-  /** The octets of the owner, which there is. */
+  /** The same as octets. */
   byte[] ownerOctets() {
     return Wire.octetsOfName(message, start);
   }

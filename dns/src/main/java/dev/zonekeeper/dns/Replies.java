@@ -80,8 +80,8 @@ public final class Replies {
   }
 
   /** Whether a request is from somebody who has one of our keys. */
-  public boolean isFromClient(byte[] request) {
-    return Authentication.of(request, keys.get(), clock) instanceof Authentication.Genuine;
+  public boolean isFromClient(Request request) {
+    return request.authentication(keys.get(), clock) instanceof Authentication.Genuine;
   }
 
   /**

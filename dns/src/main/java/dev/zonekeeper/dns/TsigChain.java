@@ -56,7 +56,7 @@ final class TsigChain {
 
   /** The message with a TSIG record. */
   byte[] sign(byte[] message) {
-    return sign(message, clock.instant().getEpochSecond(), TsigError.NONE, NOTHING);
+    return sign(message, clock.millis() / 1000, TsigError.NONE, NOTHING);
   }
 
   /** The message with a TSIG record that says what is wrong with the request's. */
@@ -102,7 +102,7 @@ final class TsigChain {
     if (!MessageDigest.isEqual(expected, tsig.mac())) {
       return TsigError.BADSIG;
     }
-    if (Math.abs(clock.instant().getEpochSecond() - tsig.timeSigned()) > tsig.fudge()) {
+    if (!tsig.isTimely(clock)) {
       return TsigError.BADTIME;
     }
     follow(tsig);
@@ -126,7 +126,7 @@ final class TsigChain {
       mac.update(priorMac);
     }
     mac.update(message);
-    ByteSink variables = new ByteSink(128);
+    ByteSink variables = new ByteSink(tsig.key().length() + tsig.algorithm().length() + 18);
     if (continuation) {
       variables.u48(tsig.timeSigned()).u16(tsig.fudge());
     } else {

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -162,6 +163,11 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
   /** For dnsjava. */
   public TSIG tsig() {
     return new TSIG(hmac().wireName(), name, secret);
+  }
+
+  /** A request with a TSIG record of this key, signed now (RFC 8945 section 5.1). */
+  public byte[] sign(byte[] request) {
+    return TsigChain.ofRequest(this, Clock.systemUTC()).sign(request);
   }
 
   /** Ready to take a message. */

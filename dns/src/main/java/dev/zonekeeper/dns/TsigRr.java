@@ -1,5 +1,6 @@
 package dev.zonekeeper.dns;
 
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;
 import org.xbill.DNS.DClass;
@@ -110,6 +111,11 @@ record TsigRr(
     byte[] signed = sink.toBytes();
     Wire.putU16(signed, Wire.ADDITIONAL_AT, Wire.u16(message, Wire.ADDITIONAL_AT) + 1);
     return signed;
+  }
+
+  /** Whether it was signed about now (RFC 8945 section 5.2.3). */
+  boolean isTimely(Clock clock) {
+    return Math.abs(clock.millis() / 1000 - timeSigned) <= fudge;
   }
 
   /** The message as it was before this record was appended, original ID included. */

@@ -67,7 +67,7 @@ public final class UpdatedNames {
         all[distinct++] = all[i];
       }
     }
-    return Arrays.copyOf(all, distinct);
+    return distinct == all.length ? all : Arrays.copyOf(all, distinct);
   }
 
   static long digest(byte[] name) {

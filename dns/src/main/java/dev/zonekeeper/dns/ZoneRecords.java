@@ -42,15 +42,16 @@ final class ZoneRecords {
   }
 
   private static Record record(byte[] message, RecordCursor cursor) throws IOException {
-    Name owner = cursor.owner();
-    if (owner == null) {
+    byte[] octets = cursor.ownerOctets();
+    if (octets == null) {
       throw new IOException("a record has no owner name");
     }
     long ttl = cursor.ttl() > MAX_TTL ? 0 : cursor.ttl();
     byte[] data = data(message, cursor);
     if (cursor.type() != Type.SOA) {
-      return new OpaqueRecord(owner, cursor.type(), cursor.dclass(), ttl, data);
+      return new OpaqueRecord(octets, cursor.type(), cursor.dclass(), ttl, data);
     }
+    Name owner = RecentNames.of(octets);
     try {
       Record soa = Record.newRecord(owner, Type.SOA, cursor.dclass(), ttl, data);
       if (soa == null) { // so dnsjava says that it is none, or throws

@@ -259,7 +259,7 @@ final class MessageChecks {
       java.time.Clock clock = java.time.Clock.systemUTC();
       KeyRing keys = KeyRing.of(List.of(KEY));
       Optional<ClientUpdate> update =
-          Cost.atMost(MUCH, () -> ClientUpdate.of(signed, keys, clock))
+          Cost.atMost(MUCH, () -> ClientUpdate.of(new Request(signed), keys, clock))
               .filter(ClientUpdate::isPortable)
               .filter(u -> 2 * u.size() <= JoinedUpdate.LARGEST);
       Optional<Message> alone = parse(signed);

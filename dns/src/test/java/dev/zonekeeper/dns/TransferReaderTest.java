@@ -24,7 +24,7 @@ class TransferReaderTest {
   void data_that_a_library_would_refuse_passes_as_it_is() throws IOException {
     Record caa =
         new OpaqueRecord(
-            Samples.ZONE,
+            Samples.ZONE.toWire(),
             Type.CAA,
             DClass.IN,
             60,

@@ -10,6 +10,7 @@ import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -109,15 +110,15 @@ public final class Batches implements Updates {
   }
 
   @Override
-  public byte[] commit(byte[] bytes, Duration timeout, Progress progress)
+  public byte[] commit(Request request, Duration timeout, Progress progress)
       throws NotCommittedException,
           NotSentException,
           OutcomeUnknownException,
           InterruptedException {
-    byte[] message = ClientUpdate.withoutTail(bytes);
-    Optional<ClientUpdate> update = ClientUpdate.of(message, keys.get(), clock);
+
+    Optional<ClientUpdate> update = ClientUpdate.of(request, keys.get(), clock);
     if (update.isEmpty()) {
-      return ofStranger(message, timeout, progress);
+      return ofStranger(request, timeout, progress);
     }
     Name zone = update.get().zone();
     ZoneQueue queue = enter(zone);
@@ -128,11 +129,12 @@ public final class Batches implements Updates {
     }
   }
 
-  private byte[] ofStranger(byte[] message, Duration timeout, Progress progress)
+  private byte[] ofStranger(Request request, Duration timeout, Progress progress)
       throws NotCommittedException,
           NotSentException,
           OutcomeUnknownException,
           InterruptedException {
+    byte[] message = ClientUpdate.withoutTail(request.message());
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
@@ -141,7 +143,7 @@ public final class Batches implements Updates {
     if (replies.isUntimely(message)) {
       return replies.error(message, Rcode.NOTAUTH, UNTIMELY);
     }
-    if (ClientUpdate.of(message, keys.get(), clock).isPresent()) {
+    if (ClientUpdate.of(request, keys.get(), clock).isPresent()) {
       throw new NotSentException("its signature has become good just now");
     }
     Optional<byte[]> refusal =

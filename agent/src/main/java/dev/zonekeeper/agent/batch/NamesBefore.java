@@ -11,11 +11,13 @@ import org.xbill.DNS.Name;
  * zone has no address, and that depends on delegations, DNAMEs and wildcards above it.
  */
 final class NamesBefore {
+  private final Name zone;
   private final int zoneLabels;
   private final Set<Name> names = NameMap.newSet();
   private final Set<Name> above = NameMap.newSet();
 
   NamesBefore(Name zone) {
+    this.zone = zone;
     this.zoneLabels = zone.labels();
   }
 
@@ -24,7 +26,7 @@ final class NamesBefore {
       Name at = place(name);
       names.add(at);
       while (at.labels() > zoneLabels) {
-        at = new Name(at, 1);
+        at = parent(at);
         if (!above.add(at)) {
           break; // and all above that
         }
@@ -39,13 +41,18 @@ final class NamesBefore {
         return false;
       }
       while (at.labels() > zoneLabels) {
-        at = new Name(at, 1);
+        at = parent(at);
         if (names.contains(at)) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  /** Most names are right below the zone. One outside of it is refused in any company. */
+  private Name parent(Name name) {
+    return name.labels() == zoneLabels + 1 ? zone : new Name(name, 1);
   }
 
   /** A wildcard speaks for all that is below the name without the asterisk (RFC 4592). */

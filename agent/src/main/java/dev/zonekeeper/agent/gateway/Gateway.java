@@ -7,6 +7,7 @@ import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.SoaUpdate;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
@@ -249,12 +250,14 @@ public final class Gateway {
       return;
     }
     long arrived = nanoTime.getAsLong();
-    Optional<Answer> answer =
-        waitingRoom.update(
-            message,
-            () -> keyOf(message, update),
-            exchange.client().address(),
-            () -> onlyOnce(message, update, exchange, origin));
+    Request request = new Request(message);
+    Optional<Answer> answer;
+    try (var seat = waitingRoom.seat(message, () -> keyOf(request, update))) {
+      seat.takeForUpdate(exchange.client().address());
+      answer = onlyOnce(request, update, exchange, origin);
+    } catch (WaitingRoom.NoRoomException e) {
+      answer = Optional.of(Answer.notTaken(e.getMessage()));
+    }
     if (answer.isPresent()) {
       send(message, update, answer.get(), exchange, origin);
       counters.updateTook(nanoTime.getAsLong() - arrived);
@@ -262,8 +265,8 @@ public final class Gateway {
   }
 
   /** The key of ours that has signed a message. */
-  private Optional<Name> keyOf(byte[] message, Peek.Readable readable) {
-    return readable.tsigKey().filter(name -> replies.isFromClient(message));
+  private Optional<Name> keyOf(Request request, Peek.Readable readable) {
+    return readable.tsigKey().filter(name -> replies.isFromClient(request));
   }
 
   /** Who has signed with a key, if with any, in words. */
@@ -273,14 +276,15 @@ public final class Gateway {
 
   /** Empty: the first of several retransmissions was not answered, and so is none of them. */
   private Optional<Answer> onlyOnce(
-      byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
+      Request request, Peek.Readable update, Exchange exchange, Origin origin)
       throws InterruptedException {
     if (hasJustWoken.getAsBoolean()) {
       return Optional.of(MAY_BE_OLD);
     }
+    byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
     if (key.isEmpty()) {
-      return Optional.of(updates.take(message, update, origin, _ -> {}));
+      return Optional.of(updates.take(request, update, origin, _ -> {}));
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
@@ -288,12 +292,12 @@ public final class Gateway {
     return switch (retransmissions.arrived(key.get(), zone, update.tsigKey(), names, leader)) {
       case Retransmissions.First first -> {
         try {
-          Answer answer = updates.take(message, update, origin, first::asks);
+          Answer answer = updates.take(request, update, origin, first::asks);
           if (mayHaveChanged(answer)) {
             // named says NOERROR to anybody who deletes what is not there.
             boolean isSigned = update.tsigKey().isPresent();
             first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(message) : NONE);
-          } else if (keyOf(message, update).isPresent()) {
+          } else if (keyOf(request, update).isPresent()) {
             first.answered(answer, NONE);
           } else {
             first.told(answer);
@@ -344,18 +348,22 @@ public final class Gateway {
           message, exchange, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP (RFC 5936 4.2)");
       return;
     }
-    Supplier<Optional<Name>> key = () -> keyOf(message, query);
-    WaitingRoom.Way way =
-        () ->
-            Optional.of(
-                transfer
-                    ? transfers.take(message, query, key.get(), exchange, origin)
-                    : queries.take(message, query, origin));
-    Optional<Answer> answer =
-        origin == Origin.MEMBER
-            ? waitingRoom.withinOctets(message, key, way)
-            : waitingRoom.query(message, key, exchange.client().address(), way);
-    send(message, query, answer.orElseThrow(), exchange, origin);
+    Request request = new Request(message);
+    Answer answer;
+    try (var seat = waitingRoom.seat(message, () -> keyOf(request, query))) {
+      if (origin == Origin.MEMBER) {
+        seat.takeOctets();
+      } else {
+        seat.takeForQuery(exchange.client().address());
+      }
+      answer =
+          transfer
+              ? transfers.take(message, query, keyOf(request, query), exchange, origin)
+              : queries.take(message, query, origin);
+    } catch (WaitingRoom.NoRoomException e) {
+      answer = Answer.notTaken(e.getMessage());
+    }
+    send(message, query, answer, exchange, origin);
   }
 
   private void send(

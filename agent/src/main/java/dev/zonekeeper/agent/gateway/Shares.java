@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Lets a bounded number of messages through at a time, three quarters of them of one zone, or one
@@ -28,7 +29,7 @@ final class Shares<K> implements Crowd {
   /** How many may have no place yet: those that wait, and as many as come at the same moment. */
   private final int mostArriving;
 
-  private int arriving;
+  private final AtomicInteger arriving = new AtomicInteger();
 
   /** Of those that have messages. */
   private final Map<K, Share> shares = new HashMap<>();
@@ -125,22 +126,18 @@ final class Shares<K> implements Crowd {
         }
         go(share);
       }
-      arrived();
+      arriving.decrementAndGet();
     }
   }
 
   private synchronized Share come(K whose) throws QueueFullException {
-    if (arriving >= mostArriving) {
+    if (arriving.get() >= mostArriving) {
       throw new QueueFullException();
     }
-    arriving++;
+    arriving.incrementAndGet();
     Share share = shares.computeIfAbsent(whose, Share::new);
     share.messages++;
     return share;
-  }
-
-  private synchronized void arrived() {
-    arriving--;
   }
 
   private synchronized void go(Share share) {

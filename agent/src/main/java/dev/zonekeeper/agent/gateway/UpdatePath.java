@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.gateway;
 import dev.zonekeeper.agent.gateway.LeaderRoute.Origin;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Peek;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
@@ -58,7 +59,7 @@ final class UpdatePath {
    *
    * @param asked told which leader gets it; the last one has given the answer
    */
-  Answer take(byte[] message, Peek.Readable update, Origin origin, Consumer<Leadership.View> asked)
+  Answer take(Request request, Peek.Readable update, Origin origin, Consumer<Leadership.View> asked)
       throws InterruptedException {
     return route.take(
         origin,
@@ -66,27 +67,28 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(message, new Writer(update.name(), update.tsigKey()), view);
+            return apply(request, new Writer(update.name(), update.tsigKey()), view);
           }
 
           @Override
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
             asked.accept(view);
-            return forward(message, leader);
+            return forward(request.message(), leader);
           }
         });
   }
 
-  private Answer apply(byte[] message, Writer writer, Leadership.Here view)
+  private Answer apply(Request request, Writer writer, Leadership.Here view)
       throws NotSentException, InterruptedException {
     Name zone = writer.zone();
+    int octets = request.message().length;
     Updates.Progress watch = counters.stations().start();
     try {
       commits.awaitMembers(zone);
-      try (var ofWriter = ofWriters.enter(writer, 1, message.length, settings.namedTimeout());
-          var ofKey = ofKeys.enter(writer.key(), 1, message.length, settings.namedTimeout());
-          var place = places.enter(zone, 1, message.length, settings.namedTimeout())) {
+      try (var ofWriter = ofWriters.enter(writer, 1, octets, settings.namedTimeout());
+          var ofKey = ofKeys.enter(writer.key(), 1, octets, settings.namedTimeout());
+          var place = places.enter(zone, 1, octets, settings.namedTimeout())) {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {
@@ -96,7 +98,7 @@ final class UpdatePath {
               }
               watch.passed(station, nanoTime);
             };
-        return new Answer.Relayed(updates.commit(message, settings.namedTimeout(), progress));
+        return new Answer.Relayed(updates.commit(request, settings.namedTimeout(), progress));
       }
     } catch (Admission.QueueFullException e) {
       counters

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
@@ -36,13 +37,13 @@ public interface Updates {
    * Blocks until named has judged an update and no failover can take that back. Refusals wait as
    * well: they tell of the zone's content.
    *
-   * @param message an UPDATE that {@link dev.zonekeeper.dns.Peek} finds readable
+   * @param request an UPDATE that {@link dev.zonekeeper.dns.Peek} finds readable
    * @param timeout for its turn at named, and again for named's answer
    * @return what its client is to be told
    * @throws NotCommittedException nothing has happened: this member may take no update of the zone
    * @throws NotSentException nothing has happened: it did not get to named
    * @throws OutcomeUnknownException it may have been applied; the text is for its client
    */
-  byte[] commit(byte[] message, Duration timeout, Progress progress)
+  byte[] commit(Request request, Duration timeout, Progress progress)
       throws NotCommittedException, NotSentException, OutcomeUnknownException, InterruptedException;
 }

@@ -2,11 +2,13 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ServerLimits;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.xbill.DNS.Name;
 
@@ -56,16 +58,19 @@ final class WaitingRoom {
   /** A message with no more is not long: their number bounds what those take. */
   private static final int FEW_OCTETS = 512;
 
-  /** What is done with a message that has room. Empty: it gets no answer. */
-  @FunctionalInterface
-  interface Way {
-    Optional<Answer> take() throws IOException, InterruptedException;
+  /** A message is turned away; the text is for its client. */
+  static final class NoRoomException extends Exception {
+    NoRoomException(String why) {
+      super(why, null, false, false); // a flood has many
+    }
   }
 
   private final Semaphore ofAnybody = new Semaphore(OF_ANYBODY);
-  private final Portions<String> ofKeys = new Portions<>(OF_KEYS, TIMES);
-  private final Portions<String> updatesOfStrangers = new Portions<>(UPDATES_OF_STRANGERS, TIMES);
-  private final Portions<String> queriesOfStrangers = new Portions<>(QUERIES_OF_STRANGERS, TIMES);
+  private final Portions<Optional<Name>> ofKeys = new Portions<>(OF_KEYS, TIMES);
+  private final Portions<InetAddress> updatesOfStrangers =
+      new Portions<>(UPDATES_OF_STRANGERS, TIMES);
+  private final Portions<InetAddress> queriesOfStrangers =
+      new Portions<>(QUERIES_OF_STRANGERS, TIMES);
   private final Shares<Optional<Name>> largeUpdates =
       new Shares<>(MOST_NAMES_OF_A_KEY, MOST_WAITING_OF_A_KEY, MOST_WAITING, MOST_WAITING_BYTES);
   private final Shares<Optional<Name>> largeUpdatesOfStrangers =
@@ -88,81 +93,90 @@ final class WaitingRoom {
   }
 
   /**
-   * Lets an update take its way, or answers that there is no room.
+   * One that has taken nothing yet.
    *
-   * @param key that of ours which has signed it
+   * @param signer the key of ours that has signed the message
    */
-  Optional<Answer> update(byte[] message, Supplier<Optional<Name>> key, InetAddress from, Way way)
-      throws IOException, InterruptedException {
-    return seated(
-        key,
-        from,
-        updatesOfStrangers,
-        () -> withinOctets(message, key, () -> withinNames(message, key, way)));
+  Seat seat(byte[] message, Supplier<Optional<Name>> signer) {
+    return new Seat(message, signer);
   }
 
-  /** The same for a query. */
-  Optional<Answer> query(byte[] message, Supplier<Optional<Name>> key, InetAddress from, Way way)
-      throws IOException, InterruptedException {
-    return seated(key, from, queriesOfStrangers, () -> withinOctets(message, key, way));
-  }
+  /** The room that one message takes, until it is closed. For one thread. */
+  final class Seat implements AutoCloseable {
+    private final byte[] message;
+    private final Supplier<Optional<Name>> signer;
+    private final List<Runnable> toGiveBack = new ArrayList<>(1);
 
-  private Optional<Answer> seated(
-      Supplier<Optional<Name>> signer, InetAddress from, Portions<String> ofStrangers, Way way)
-      throws IOException, InterruptedException {
-    if (ofAnybody.tryAcquire()) {
-      try {
-        return way.take();
-      } finally {
-        ofAnybody.release();
+    private Seat(byte[] message, Supplier<Optional<Name>> signer) {
+      this.message = message;
+      this.signer = signer;
+    }
+
+    void takeForUpdate(InetAddress from) throws NoRoomException, InterruptedException {
+      sit(from, updatesOfStrangers);
+      takeOctets();
+      takeNames();
+    }
+
+    void takeForQuery(InetAddress from) throws NoRoomException {
+      sit(from, queriesOfStrangers);
+      takeOctets();
+    }
+
+    /** All that a message of a member needs. */
+    void takeOctets() throws NoRoomException {
+      if (message.length <= FEW_OCTETS) {
+        return;
+      }
+      Optional<Name> key = signer.get();
+      Portions<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
+      if (!room.take(key, message.length)) {
+        limits.reached(AtLimit.Limit.OCTETS, () -> Gateway.nameOf(room.greediest(key)));
+        throw new NoRoomException("too many octets of long messages are under way");
+      }
+      toGiveBack.add(() -> room.giveBack(key, message.length));
+    }
+
+    private void sit(InetAddress from, Portions<InetAddress> ofStrangers) throws NoRoomException {
+      if (ofAnybody.tryAcquire()) {
+        toGiveBack.add(ofAnybody::release);
+        return;
+      }
+      Optional<Name> key = signer.get();
+      if (key.isPresent()) {
+        sitAs(key, ofKeys, Gateway::nameOf);
+      } else {
+        sitAs(from, ofStrangers, address -> "address " + address.getHostAddress());
       }
     }
-    Optional<Name> key = signer.get();
-    Portions<String> seats = key.isPresent() ? ofKeys : ofStrangers;
-    String who = key.isPresent() ? Gateway.nameOf(key) : "address " + from.getHostAddress();
-    if (!seats.take(who, 1)) {
-      limits.reached(AtLimit.Limit.MESSAGES, () -> seats.greediest(who));
-      return Optional.of(Answer.notTaken("too many messages of this key or address are under way"));
-    }
-    try {
-      return way.take();
-    } finally {
-      seats.giveBack(who, 1);
-    }
-  }
 
-  /** The same for a message that needs no seat. */
-  Optional<Answer> withinOctets(byte[] message, Supplier<Optional<Name>> signer, Way way)
-      throws IOException, InterruptedException {
-    if (message.length <= FEW_OCTETS) {
-      return way.take();
+    private <K> void sitAs(K who, Portions<K> seats, Function<K, String> inWords)
+        throws NoRoomException {
+      if (!seats.take(who, 1)) {
+        limits.reached(AtLimit.Limit.MESSAGES, () -> inWords.apply(seats.greediest(who)));
+        throw new NoRoomException("too many messages of this key or address are under way");
+      }
+      toGiveBack.add(() -> seats.giveBack(who, 1));
     }
-    Optional<Name> key = signer.get();
-    Portions<Optional<Name>> room = key.isPresent() ? longMessages : longMessagesOfStrangers;
-    if (!room.take(key, message.length)) {
-      limits.reached(AtLimit.Limit.OCTETS, () -> Gateway.nameOf(room.greediest(key)));
-      return Optional.of(Answer.notTaken("too many octets of long messages are under way"));
-    }
-    try {
-      return way.take();
-    } finally {
-      room.giveBack(key, message.length);
-    }
-  }
 
-  private Optional<Answer> withinNames(byte[] update, Supplier<Optional<Name>> signer, Way way)
-      throws IOException, InterruptedException {
-    int names = UpdatedNames.atMost(update);
-    if (names <= FEW_NAMES) {
-      return way.take();
+    private void takeNames() throws NoRoomException, InterruptedException {
+      int names = UpdatedNames.atMost(message);
+      if (names <= FEW_NAMES) {
+        return;
+      }
+      Optional<Name> key = signer.get();
+      Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
+      try {
+        toGiveBack.add(room.enter(key, names, message.length, patience)::close);
+      } catch (Admission.QueueFullException e) {
+        limits.reached(AtLimit.Limit.LARGE_UPDATES, () -> Gateway.nameOf(room.greediest(key)));
+        throw new NoRoomException("too many large updates are under way");
+      }
     }
-    Optional<Name> key = signer.get();
-    Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
-    try (var _ = room.enter(key, names, update.length, patience)) {
-      return way.take();
-    } catch (Admission.QueueFullException e) {
-      limits.reached(AtLimit.Limit.LARGE_UPDATES, () -> Gateway.nameOf(room.greediest(key)));
-      return Optional.of(Answer.notTaken("too many large updates are under way"));
+
+    @Override
+    public void close() {
+      toGiveBack.forEach(Runnable::run);
     }
   }
 }

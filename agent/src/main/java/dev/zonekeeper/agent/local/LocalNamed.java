@@ -145,8 +145,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     Message query = Message.newQuery(Record.newRecord(zone, Type.IXFR, DClass.IN));
     query.getHeader().unsetFlag(Flags.RD);
     query.addRecord(base, Section.AUTHORITY);
-    key().apply(query, null);
-    byte[] bytes = query.toWire();
+    byte[] bytes = server.key().sign(query.toWire());
     TransferReader reader = TransferReader.ofIxfr(zone, base.getSerial());
     if (!reader.take(pool.exchange(bytes, ANSWER_LIMIT))) {
       reader = TransferReader.ofIxfr(zone, base.getSerial());

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.agent.gateway.FakeCommits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
@@ -78,7 +79,7 @@ class BatchesTest {
     byte[] answer = {1, 2, 3, 0, 5};
     named = (message, timeout) -> answer;
 
-    assertThat(batches.commit(update, LONG, UNSEEN)).isSameAs(answer);
+    assertThat(commit(update)).isSameAs(answer);
     assertThat(sent).containsExactly(update);
   }
 
@@ -105,7 +106,7 @@ class BatchesTest {
     named = this::asNamed;
     byte[] update = Updates.settingSoa(Soa.of("ns2", 2_026_121_800));
 
-    byte[] answer = batches.commit(update, LONG, UNSEEN);
+    byte[] answer = commit(update);
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
     assertThat(
@@ -120,7 +121,7 @@ class BatchesTest {
     update.add(Soa.of("ns2", 2_026_121_800));
     update.getHeader().setFlag(Flags.RD);
 
-    batches.commit(Updates.signed(update), LONG, UNSEEN);
+    commit(Updates.signed(update));
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 65_541));
   }
@@ -128,7 +129,7 @@ class BatchesTest {
   /** As under the rule "zonesub ANY(1)". */
   @Test
   void an_soa_record_that_named_has_passed_over_for_another_reason_is_not_set() throws Exception {
-    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
+    commit(Updates.settingSoa(Soa.of("ns2", 1)));
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns1", 65_540));
   }
@@ -144,7 +145,7 @@ class BatchesTest {
           return answer.toWire(65_535);
         };
 
-    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
+    commit(Updates.settingSoa(Soa.of("ns2", 1)));
 
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns1", 65_540));
   }
@@ -159,7 +160,7 @@ class BatchesTest {
     early.setTSIG(new TSIG(TSIG.HMAC_SHA256, Updates.KEY.name(), secret, ahead));
     byte[] update = early.toWire(65_535);
 
-    assertThat(read(batches.commit(update, LONG, UNSEEN)).getRcode()).isEqualTo(Rcode.NOTAUTH);
+    assertThat(read(commit(update)).getRcode()).isEqualTo(Rcode.NOTAUTH);
     assertThat(sent).isEmpty();
   }
 
@@ -171,8 +172,7 @@ class BatchesTest {
     AtomicInteger looks = new AtomicInteger();
     time = () -> looks.getAndIncrement() == 0 ? now.minusSeconds(3600) : now;
 
-    assertThatThrownBy(() -> batches.commit(update, LONG, UNSEEN))
-        .isInstanceOf(NotSentException.class);
+    assertThatThrownBy(() -> commit(update)).isInstanceOf(NotSentException.class);
     assertThat(sent).isEmpty();
   }
 
@@ -184,8 +184,7 @@ class BatchesTest {
     Update unsigned = new Update(NamedFixture.ZONE);
     unsigned.delete(Updates.name("a"), type);
 
-    assertThat(read(batches.commit(unsigned.toWire(), LONG, UNSEEN)).getRcode())
-        .isEqualTo(Rcode.REFUSED);
+    assertThat(read(commit(unsigned.toWire())).getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(sent).isEmpty();
   }
 
@@ -225,7 +224,7 @@ class BatchesTest {
     byte[] update = Updates.settingSoa(Soa.of("ns2", 1));
     update[0]++;
 
-    assertThat(batches.commit(update, LONG, UNSEEN)).startsWith(update[0], update[1]);
+    assertThat(commit(update)).startsWith(update[0], update[1]);
   }
 
   /** named says nothing when it passes over an SOA record because of its serial. */
@@ -236,7 +235,7 @@ class BatchesTest {
           soa.raiseTo(131_072);
           return asNamed(message, timeout);
         };
-    batches.commit(Updates.settingSoa(Soa.of("ns2", 1)), LONG, UNSEEN);
+    commit(Updates.settingSoa(Soa.of("ns2", 1)));
     assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 131_073));
   }
 
@@ -247,12 +246,11 @@ class BatchesTest {
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     byte[] update = Updates.deleting(names);
     soa.has(texts(99, names));
-    assertThat(new Message(batches.commit(update, LONG, UNSEEN)).getRcode())
-        .isEqualTo(Rcode.NOERROR);
+    assertThat(new Message(commit(update)).getRcode()).isEqualTo(Rcode.NOERROR);
     sent.clear();
 
     soa.has(texts(100, names));
-    byte[] answer = batches.commit(update, LONG, UNSEEN);
+    byte[] answer = commit(update);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(
@@ -267,13 +265,9 @@ class BatchesTest {
   void an_update_that_gives_a_name_too_many_types_is_refused() throws Exception {
     soa.has(Updates.ofTypes("h", 65_001, 60));
 
-    assertThat(
-            new Message(batches.commit(Updates.addingTypes("h", 65_101, 15), LONG, UNSEEN))
-                .getRcode())
+    assertThat(new Message(commit(Updates.addingTypes("h", 65_101, 15))).getRcode())
         .isEqualTo(Rcode.NOERROR);
-    assertThat(
-            new Message(batches.commit(Updates.addingTypes("h", 65_101, 16), LONG, UNSEEN))
-                .getRcode())
+    assertThat(new Message(commit(Updates.addingTypes("h", 65_101, 16))).getRcode())
         .isEqualTo(Rcode.REFUSED);
   }
 
@@ -284,7 +278,7 @@ class BatchesTest {
     soa.has(texts(100, names));
     soa.isHidden();
 
-    byte[] answer = batches.commit(Updates.deleting(names), LONG, UNSEEN);
+    byte[] answer = commit(Updates.deleting(names));
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
   }
@@ -295,7 +289,7 @@ class BatchesTest {
     soa.has(Updates.ofTypes("h", 65_001, 60));
     byte[] update = Updates.addingTypes("h", 65_101, 16);
 
-    byte[] answer = batches.commit(Arrays.copyOf(update, update.length + 1), LONG, UNSEEN);
+    byte[] answer = commit(Arrays.copyOf(update, update.length + 1));
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
   }
@@ -308,7 +302,7 @@ class BatchesTest {
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     soa.has(texts(100, names));
 
-    batches.commit(Updates.deleting(names), LONG, UNSEEN);
+    commit(Updates.deleting(names));
 
     assertThat(sent).hasSize(1);
     assertThat(tooLarge).isEmpty();
@@ -321,7 +315,7 @@ class BatchesTest {
     soa.isGone();
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
 
-    byte[] answer = batches.commit(Updates.deleting(names), LONG, UNSEEN);
+    byte[] answer = commit(Updates.deleting(names));
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.NOTAUTH);
   }
@@ -435,7 +429,7 @@ class BatchesTest {
     gate.hold(held);
     FutureTask<byte[]> slow = start(held);
 
-    batches.commit(Updates.ofAnotherZone(), LONG, UNSEEN);
+    commit(Updates.ofAnotherZone());
 
     assertThat(slow).isNotDone();
     gate.open();
@@ -535,7 +529,8 @@ class BatchesTest {
   }
 
   private FutureTask<byte[]> start(byte[] update, Duration timeout) {
-    FutureTask<byte[]> task = new FutureTask<>(() -> batches.commit(update, timeout, UNSEEN));
+    FutureTask<byte[]> task =
+        new FutureTask<>(() -> batches.commit(new Request(update), timeout, UNSEEN));
     Thread client = Thread.ofVirtual().start(task);
     while (!WAITS.contains(client.getState()) && !task.isDone()) {
       Thread.onSpinWait();
@@ -565,5 +560,9 @@ class BatchesTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private byte[] commit(byte[] update) throws Exception {
+    return batches.commit(new Request(update), LONG, UNSEEN);
   }
 }

@@ -14,6 +14,7 @@ import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchanger;
@@ -154,7 +155,8 @@ final class Comparison implements AutoCloseable {
     gate.hold(messages.getFirst());
     List<FutureTask<byte[]>> asked = new ArrayList<>();
     for (byte[] message : messages) {
-      FutureTask<byte[]> task = new FutureTask<>(() -> batches.commit(message, TIMEOUT, UNSEEN));
+      FutureTask<byte[]> task =
+          new FutureTask<>(() -> batches.commit(new Request(message), TIMEOUT, UNSEEN));
       Thread client = Thread.ofVirtual().start(task);
       asked.add(task);
       while (!WAITS.contains(client.getState()) && !task.isDone()) {

@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
+import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.TsigKey;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -95,7 +96,7 @@ final class Updates {
   }
 
   static ClientUpdate read(byte[] message) {
-    return ClientUpdate.of(message, RING, Clock.systemUTC()).orElseThrow();
+    return ClientUpdate.of(new Request(message), RING, Clock.systemUTC()).orElseThrow();
   }
 
   static Name name(String relative) {

@@ -6,22 +6,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 
 class WaitingRoomTest {
   private final WaitingRoom room =
       new WaitingRoom(new AtLimit(new SimpleMeterRegistry(), () -> 0), Duration.ZERO);
-  private final CountDownLatch answered = new CountDownLatch(1);
-
-  @AfterEach
-  void all_leave() {
-    answered.countDown();
-  }
 
   @Test
   void queries_without_a_key_leave_seats_for_other_addresses_and_for_keys() {
@@ -34,19 +24,23 @@ class WaitingRoomTest {
     assertThat(getsSeat(Optional.of(Name.root), "192.0.2.1")).isTrue();
   }
 
+  @Test
+  void a_seat_that_is_closed_is_free_for_the_next() throws WaitingRoom.NoRoomException {
+    for (int i = 0; i < 10_000; i++) {
+      try (var seat = room.seat(new byte[60_000], Optional::empty)) {
+        seat.takeForQuery(InetAddress.ofLiteral("192.0.2.1"));
+      }
+    }
+
+    assertThat(getsSeat(Optional.empty(), "192.0.2.1")).isTrue();
+  }
+
   private boolean getsSeat(Optional<Name> key, String address) {
-    var isSeated = new CompletableFuture<Boolean>();
-    WaitingRoom.Way stays =
-        () -> {
-          isSeated.complete(true);
-          answered.await();
-          return Optional.empty();
-        };
-    Thread.startVirtualThread(
-        new FutureTask<>(() -> {
-          room.query(new byte[12], () -> key, InetAddress.ofLiteral(address), stays);
-          return isSeated.complete(false);
-        }));
-    return isSeated.join();
+    try {
+      room.seat(new byte[12], () -> key).takeForQuery(InetAddress.ofLiteral(address));
+      return true;
+    } catch (WaitingRoom.NoRoomException e) {
+      return false;
+    }
   }
 }

@@ -1,0 +1,30 @@
+package dev.zonekeeper.dns;
+
+import java.time.Clock;
+
+/**
+ * A client's message on its way, of which several want to know who has signed it. Its MAC is
+ * computed once; whether the key is still one of ours, and the time still right (RFC 8945 section
+ * 5.2.3), is seen each time. For one thread.
+ */
+public final class Request {
+  private final byte[] message;
+  private Authentication last = new Authentication.Absent();
+
+  /** Takes the bytes, which nobody changes any more. */
+  public Request(byte[] message) {
+    this.message = message;
+  }
+
+  /** The message as it came. */
+  public byte[] message() {
+    return message;
+  }
+
+  Authentication authentication(KeyRing keys, Clock clock) {
+    if (!(last instanceof Authentication.Genuine genuine && genuine.holds(keys, clock))) {
+      last = Authentication.of(message, keys, clock);
+    }
+    return last;
+  }
+}
