@@ -25,9 +25,10 @@ arguments() {
 }
 
 # An agent has to be fast in the second in which it begins to lead, with code that it has not run before. The better
-# compiler would take a minute of a processor for that, with slower code meanwhile, and gain a tenth or two at last.
+# compiler would take a minute of a processor for that, with slower code meanwhile, and gain a third at last.
+# Sockets are polled by a thread of the system: a virtual one has to be woken first, for each message.
 agent_arguments() {
-  arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms48m -Xss512k -XX:+ExitOnOutOfMemoryError \
+  arguments "$1" cli.Main "$2" -XX:TieredStopAtLevel=1 -Xms48m -Xss512k -XX:+ExitOnOutOfMemoryError -Djdk.pollerMode=1 \
     ${agent_options[@]+"${agent_options[@]}"} "${@:3}"
 }
 
