@@ -52,6 +52,11 @@ public record ZoneSerial(long value) {
     return distance != 0 && distance < HALF;
   }
 
+  /** Whether this is newer than the other by more than half of what it can be. */
+  public boolean isFarAfter(ZoneSerial other) {
+    return isAfter(other) && ((value - other.value) & MASK) > HALF / 2;
+  }
+
   /** The last one that is newer than this. */
   public ZoneSerial farthest() {
     return new ZoneSerial((value + HALF - 1) & MASK);

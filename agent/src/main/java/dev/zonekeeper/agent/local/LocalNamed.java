@@ -177,18 +177,25 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     return soa(zone).orElseThrow(() -> new IOException("named does not serve zone " + zone));
   }
 
-  /** A client may be changing the record at the same moment. */
   @Override
   public void raise(Name zone, SOARecord now, long serial)
       throws IOException, InterruptedException {
     ZoneSerial from = new ZoneSerial(now.getSerial());
-    if (!new ZoneSerial(serial).isAfter(from)) {
-      replaceSoa(now, from.farthest().value()); // RFC 1982 section 7
+    ZoneSerial goal = new ZoneSerial(serial);
+    ZoneSerial step = goal.isAfter(from) ? goal : from.farthest(); // RFC 1982 section 7
+    setSerial(zone, now, step.value());
+    if (step.isFarAfter(from)) {
       // BIND loads no file that is more than half a circle away from the end of its journal.
       save(zone, SAVE_LIMIT);
-      raise(zone, presentSoa(zone), serial);
-      return;
     }
+    if (!step.equals(goal)) {
+      raise(zone, presentSoa(zone), serial);
+    }
+  }
+
+  /** A client may be changing the record at the same moment. */
+  private void setSerial(Name zone, SOARecord now, long serial)
+      throws IOException, InterruptedException {
     SOARecord before = now;
     for (int i = 0; i < RAISE_TRIES; i++) {
       int rcode = putSoa(before, serial, Optional.of(before));

@@ -61,6 +61,20 @@ class LocalNamedTest {
     assertThat(NamedFixture.serial(server, ZONE)).as("after it was written").hasValue(last);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {(1L << 31) - 2, 0xFFFF_FFFDL})
+  void changesAfterARaiseByNearlyHalfACircleOutlastACrash(long serial) throws Exception {
+    local.raise(ZONE, local.soa(ZONE).orElseThrow(), serial);
+    long last = serial;
+    for (int i = 0; i < 6; i++) {
+      last = raiseByOne();
+    }
+
+    startAgain();
+
+    assertThat(NamedFixture.serial(server, ZONE)).hasValue(last);
+  }
+
   private long raiseByOne() throws Exception {
     SOARecord now = local.soa(ZONE).orElseThrow();
     long next = (now.getSerial() + 1) & 0xFFFF_FFFFL;
