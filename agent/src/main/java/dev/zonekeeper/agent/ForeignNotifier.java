@@ -8,9 +8,12 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
@@ -33,9 +36,24 @@ final class ForeignNotifier {
 
   private record Errand(Name zone, InetSocketAddress target) {}
 
+  /**
+   * The zones of a file that have such secondaries: it may have thousands, and each commit asks.
+   */
+  private record Targets(ClusterFile file, Map<Name, List<InetSocketAddress>> byZone) {
+    static Targets of(ClusterFile file) {
+      return new Targets(
+          file,
+          file.zones().stream()
+              .filter(zone -> !zone.notifyTargets().isEmpty())
+              .collect(Collectors.toMap(ClusterFile.Zone::name, ClusterFile.Zone::notifyTargets)));
+    }
+  }
+
   private final Supplier<ClusterFile> cluster;
   private final Set<Errand> wanted = ConcurrentHashMap.newKeySet();
   private final Set<Errand> running = ConcurrentHashMap.newKeySet();
+
+  private volatile Targets last;
 
   ForeignNotifier(Supplier<ClusterFile> cluster) {
     this.cluster = cluster;
@@ -43,10 +61,21 @@ final class ForeignNotifier {
 
   /** The zone has a new committed serial. Does not block. */
   void committed(Name zone) {
-    cluster
-        .get()
-        .zone(zone)
-        .ifPresent(z -> z.notifyTargets().forEach(target -> want(new Errand(zone, target))));
+    targets()
+        .byZone
+        .getOrDefault(zone, List.of())
+        .forEach(target -> want(new Errand(zone, target)));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // another object whenever it changes
+  private Targets targets() {
+    ClusterFile file = cluster.get();
+    Targets known = last;
+    if (known == null || known.file != file) {
+      known = Targets.of(file);
+      last = known;
+    }
+    return known;
   }
 
   private void want(Errand errand) {

@@ -245,7 +245,7 @@ final class NamedKeeper {
     try {
       ZonePlan before = plan;
       Map<Name, String> others = new HashMap<>(next.ids());
-      others.entrySet().removeAll(before.ids().entrySet());
+      before.ids().forEach(others::remove);
       Set<Name> added = others.keySet();
       errors.forget(added);
       files.ids(next.ids());

@@ -9,6 +9,7 @@ import dev.zonekeeper.core.ZoneSerials;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ record ZonePlan(Serving serving, Map<Name, String> ids) {
       Catalog catalog, ClusterFile cluster, ClusterKeys members, List<TsigKey> keys) {
     List<ZoneSpec> zones = new ArrayList<>();
     zones.add(new ZoneSpec(ZoneSpec.CATALOG, List.of(), List.copyOf(transferAll(cluster))));
-    zones.addAll(catalog.specs());
+    // In one order: another would be another configuration, for named to read.
+    catalog.specs().stream().sorted(Comparator.comparing(ZoneSpec::zone)).forEach(zones::add);
     return new ZonePlan(
         new Serving(members, zones, keys, cluster.queryLog(), cluster.options()),
         zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZoneSpec::id)));

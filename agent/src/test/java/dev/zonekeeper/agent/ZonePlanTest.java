@@ -2,9 +2,13 @@ package dev.zonekeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.cluster.catalog.Catalog;
+import dev.zonekeeper.cluster.catalog.CatalogZone;
+import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
@@ -59,7 +64,27 @@ class ZonePlanTest {
     assertThat(zone(plan, ORG).transferKeys()).containsExactly(Name.fromString("all."));
   }
 
+  /** Else named would read its configuration again, and answer nothing meanwhile. */
+  @Test
+  void theSameZonesMakeTheSamePlanHoweverTheCatalogCameAbout() {
+    List<CatalogZone> zones =
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> Name.fromConstantString("z" + i + ".example.com."))
+            .map(name -> new CatalogZone(new ZoneSpec(name, List.of(), List.of()), Stage.SERVED))
+            .toList();
+    var members = new ClusterKeys(List.of(TsigKey.generate("members", new SecureRandom())));
+
+    ZonePlan one = ZonePlan.of(Catalog.of(zones), file(), members, List.of());
+    ZonePlan other = ZonePlan.of(Catalog.of(zones.reversed()), file(), members, List.of());
+
+    assertThat(one).isEqualTo(other);
+  }
+
   private static Map<Name, ZoneSpec> plan(ClusterFile.Key... keys) {
+    return ZonePlan.wished(file(keys));
+  }
+
+  private static ClusterFile file(ClusterFile.Key... keys) {
     List<ClusterFile.Zone> zones =
         List.of(
             new ClusterFile.Zone(COM, Optional.empty(), List.of()),
@@ -67,7 +92,7 @@ class ZonePlanTest {
     ClusterFile.Member member =
         new ClusterFile.Member(
             "primary-0", ClusterFile.Kind.PRIMARY, at(1), at(2), at(3), List.of());
-    return ZonePlan.wished(new ClusterFile("demo", 1, List.of(member), zones, List.of(keys)));
+    return new ClusterFile("demo", 1, List.of(member), zones, List.of(keys));
   }
 
   private static InetSocketAddress at(int port) {

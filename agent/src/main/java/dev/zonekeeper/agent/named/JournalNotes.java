@@ -102,6 +102,11 @@ final class JournalNotes {
     return span.end == 0 ? OptionalLong.empty() : OptionalLong.of(span.to);
   }
 
+  /** Whether there is no such journal, and none is needed. */
+  boolean isNone(Path journal) {
+    return !Files.exists(journal) && !Files.exists(of(journal));
+  }
+
   /** Whether a journal is whole, and leads to that serial or further. */
   static boolean leadsTo(Path journal, ZoneSerial serial) throws IOException {
     try (FileChannel file = FileChannel.open(journal, StandardOpenOption.READ)) {

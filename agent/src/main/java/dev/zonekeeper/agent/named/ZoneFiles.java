@@ -117,7 +117,7 @@ public final class ZoneFiles {
    */
   public boolean haveAll(Name zone, ZoneSerial served) throws IOException {
     Path journal = journal(zone);
-    if (JournalNotes.leadsTo(journal, served)) {
+    if (journals.isNone(journal) ? isSaved(zone, served) : JournalNotes.leadsTo(journal, served)) {
       return true;
     }
     OptionalLong changes = JournalNotes.end(journal);
@@ -129,11 +129,16 @@ public final class ZoneFiles {
     if (changes.isPresent()) {
       quarantine(journal, zone.toString(), "a journal that ends before what named has");
     }
-    boolean isSaved = saved.isPresent() && !served.isAfter(new ZoneSerial(saved.getAsLong()));
+    boolean isSaved = isSaved(zone, served);
     if (isSaved) {
       noteJournal(zone, true);
     }
     return isSaved;
+  }
+
+  private boolean isSaved(Name zone, ZoneSerial served) throws IOException {
+    OptionalLong saved = savedSerial(zone);
+    return saved.isPresent() && !served.isAfter(new ZoneSerial(saved.getAsLong()));
   }
 
   /**

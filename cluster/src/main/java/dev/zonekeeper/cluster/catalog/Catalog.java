@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -162,6 +163,8 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
       names.addAll(each.zones.keySet());
       names.addAll(each.last.keySet());
     }
+    names.removeIf(name ->
+        zone(name).equals(next.zone(name)) && Objects.equals(last.get(name), next.last.get(name)));
     Parts parts = new Parts();
     for (Name name : names) {
       Set<Record> added = next.records(name);
