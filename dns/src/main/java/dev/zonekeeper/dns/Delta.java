@@ -38,37 +38,54 @@ public record Delta(
    * @param consecutive at least one; each begins with the serial that the one before ends with
    * @throws IllegalArgumentException they are none, or not consecutive
    */
-  public static Delta condense(List<Delta> consecutive) {
+  static Delta condense(List<Delta> consecutive) {
+    return sum(consecutive).net;
+  }
+
+  /**
+   * @param isExact false: a record was added twice in a row, or removed so, and is counted once
+   */
+  private record Sum(Delta net, boolean isExact) {}
+
+  private static Sum sum(List<Delta> consecutive) {
     if (consecutive.isEmpty()) {
       throw new IllegalArgumentException("no deltas to condense");
     }
     Map<Key, Record> removed = new LinkedHashMap<>();
     Map<Key, Record> added = new LinkedHashMap<>();
     Delta before = null;
+    boolean isExact = true;
     for (Delta delta : consecutive) {
       if (before != null && !before.isFollowedBy(delta)) {
         throw new IllegalArgumentException(
             "expected a delta of %s from serial %d, found one of %s from serial %d"
                 .formatted(before.zone, before.to.getSerial(), delta.zone, delta.from.getSerial()));
       }
-      delta.removed.forEach(r -> move(r, added, removed));
-      delta.added.forEach(r -> move(r, removed, added));
+      for (Record record : delta.removed) {
+        isExact &= move(record, added, removed);
+      }
+      for (Record record : delta.added) {
+        isExact &= move(record, removed, added);
+      }
       before = delta;
     }
     Delta first = consecutive.getFirst();
-    return new Delta(
-        first.zone,
-        first.from,
-        before.to,
-        new ArrayList<>(removed.values()),
-        new ArrayList<>(added.values()));
+    return new Sum(
+        new Delta(
+            first.zone,
+            first.from,
+            before.to,
+            new ArrayList<>(removed.values()),
+            new ArrayList<>(added.values())),
+        isExact);
   }
 
   /**
    * The net effect of several in few steps, each of which is small enough for a message of its own.
    * A single delta that is larger stays as it is. So do those of which the net effect would change
-   * the case of letters alone: to BIND names in data are the same in any case while it changes a
-   * zone, so it may have added one form and removed the other.
+   * the case of letters alone, or that add or remove a record twice in a row: to BIND names in data
+   * are the same in any case while it changes a zone, so it may have added one form and removed the
+   * other.
    *
    * @param consecutive each begins with the serial that the one before ends with
    * @param octets how much the records of a step may take, without name compression
@@ -97,9 +114,9 @@ public record Delta(
     if (consecutive.size() == 1) {
       return consecutive;
     }
-    Delta net = condense(consecutive);
-    if (!net.changesCaseAlone()) {
-      return List.of(net);
+    Sum sum = sum(consecutive);
+    if (sum.isExact && !sum.net.changesCaseAlone()) {
+      return List.of(sum.net);
     }
     int half = consecutive.size() / 2; // most of them have nothing to do with it
     List<Delta> steps = new ArrayList<>(net(consecutive.subList(0, half)));
@@ -130,11 +147,10 @@ public record Delta(
     return next.zone.equals(zone) && next.from.getSerial() == to.getSerial();
   }
 
-  private static void move(Record record, Map<Key, Record> from, Map<Key, Record> to) {
+  /** False: it is there already. */
+  private static boolean move(Record record, Map<Key, Record> from, Map<Key, Record> to) {
     Key key = Key.of(record);
-    if (from.remove(key) == null) {
-      to.put(key, record);
-    }
+    return from.remove(key) != null || to.put(key, record) == null;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Record;
@@ -68,6 +69,38 @@ class DeltaTest {
     Delta last = delta(4, 5, List.of(B), List.of());
     assertThat(Delta.condense(List.of(first, second, more, last), 10_000))
         .containsExactly(first, second, delta(3, 5, List.of(), List.of()));
+  }
+
+  /**
+   * BIND writes nothing into its journal when a record is replaced by another spelling of it, so
+   * each may be removed in another than it was added in.
+   */
+  @Test
+  void a_record_that_comes_and_goes_in_two_spellings_is_there_if_it_came_last() {
+    List<Record> spellings = List.of(A, Samples.txt("a.example.com.", 60, "A"));
+    for (int history = 2; history < 1 << 9; history++) { // a bit for each change, below the highest
+      for (int before = 0; before <= 1; before++) {
+        List<Delta> journal = new ArrayList<>();
+        int there = before;
+        for (int bits = history; bits > 1; bits >>= 1) {
+          List<Record> one = List.of(spellings.get(bits & 1));
+          int from = journal.size() + 1;
+          journal.add(
+              there == 1
+                  ? delta(from, from + 1, one, List.of())
+                  : delta(from, from + 1, List.of(), one));
+          there = 1 - there;
+        }
+
+        int atMember = before;
+        for (Delta step : Delta.condense(journal, 10_000)) {
+          assertThat(step.removed().size()).isLessThanOrEqualTo(atMember);
+          atMember += step.added().size() - step.removed().size();
+          assertThat(atMember).isLessThanOrEqualTo(1);
+        }
+        assertThat(atMember).as("after %s", journal).isEqualTo(there);
+      }
+    }
   }
 
   @Test
