@@ -49,7 +49,12 @@ public final class UpdateExtent {
 
   /** How many records an update changes at most, whatever the zone has. */
   public static int most(byte[] update) {
-    return new UpdateExtent(update, MOST_OF_A_TYPE, MOST_OF_A_NAME).records();
+    return most(update, MOST_OF_A_NAME);
+  }
+
+  /** The same in a zone of which no name has more than so many records. */
+  public static int most(byte[] update, int ofAName) {
+    return new UpdateExtent(update, Math.min(ofAName, MOST_OF_A_TYPE), ofAName).records();
   }
 
   /** The same of each name that it changes. */

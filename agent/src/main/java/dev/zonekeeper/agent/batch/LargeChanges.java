@@ -9,9 +9,7 @@ import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -47,23 +45,14 @@ final class LargeChanges {
   /** What a name has, as a rule, at most. */
   private static final int FEW = 10;
 
-  /** When all of a zone was looked at last, and until when that must do for other updates. */
-  private record Look(long ended, long restsUntil) {}
-
   private static final ExtendedError TOO_LARGE =
       new ExtendedError(
           ExtendedError.PROHIBITED,
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(MOST));
 
-  /**
-   * So many times as long as it took all of a zone is not looked at again: whoever has such updates
-   * keeps a processor busy with it.
-   */
-  private static final int REST = 3;
-
   private final NamedZones zones;
-  private final Map<Name, Look> looks = new ConcurrentHashMap<>();
+  private final ZoneLooks looks;
   private final BiPredicate<Name, Name> hasRights;
   private final RareTypes rareTypes = new RareTypes();
   private final LargeRrsets largeRrsets;
@@ -97,6 +86,7 @@ final class LargeChanges {
       Replies replies,
       Consumer<Name> onRefused) {
     this.zones = zones;
+    this.looks = new ZoneLooks(zones);
     this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
     this.hasRights = hasRights;
     this.replies = replies;
@@ -123,6 +113,7 @@ final class LargeChanges {
       if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
         why = TOO_MANY_TYPES;
       } else if (mayBeTooLarge
+          && looks.mostChangedBy(update) > MOST
           && !changesFew(update)
           && isServed(update)
           && changed(update, arrived) > MOST) {
@@ -134,6 +125,7 @@ final class LargeChanges {
       } else if (!largeRrsets.admit(List.of(update), arrived)) {
         why = TOO_MANY_COPIES;
       } else {
+        looks.count(update);
         return Optional.empty();
       }
     } catch (IOException e) {
@@ -155,7 +147,7 @@ final class LargeChanges {
       Optional<byte[]> answer = allAt(update.zone(), name);
       if (answer.isEmpty()) {
         if (isServed(update)) {
-          lookAtAll(update, arrived, types::take);
+          looks.lookAtAll(update.zone(), arrived, types::take);
         }
         break;
       }
@@ -184,26 +176,10 @@ final class LargeChanges {
         .filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
   }
 
-  private int changed(ClientUpdate update, long arrived) throws IOException {
+  private int changed(ClientUpdate update, long arrived) throws IOException, InterruptedException {
     UpdateExtent extent = UpdateExtent.of(update.message());
-    lookAtAll(update, arrived, extent::take);
+    looks.lookAtAll(update.zone(), arrived, extent::take);
     return extent.records();
-  }
-
-  private void lookAtAll(ClientUpdate update, long arrived, Consumer<byte[]> onMessage)
-      throws IOException {
-    Name zone = update.zone();
-    long begun = System.nanoTime();
-    Look last = looks.get(zone);
-    if (last != null && last.ended - arrived < 0 && last.restsUntil - begun > 0) {
-      throw new IOException("all of zone " + zone + " was looked at a moment ago");
-    }
-    try {
-      zones.transfer(zone, onMessage);
-    } finally {
-      long now = System.nanoTime();
-      looks.put(zone, new Look(now, now + REST * (now - begun)));
-    }
   }
 
   /**
@@ -213,7 +189,11 @@ final class LargeChanges {
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
     try {
-      return changeFewTogether(updates) && largeRrsets.admit(updates, System.nanoTime());
+      boolean may = changeFewTogether(updates) && largeRrsets.admit(updates, System.nanoTime());
+      if (may) {
+        updates.forEach(looks::count);
+      }
+      return may;
     } catch (IOException e) {
       return false;
     }

@@ -283,6 +283,21 @@ class BatchesTest {
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
   }
 
+  /** As below a delegation. */
+  @Test
+  void one_look_at_the_zone_does_for_many_updates_of_names_that_named_does_not_tell_of()
+      throws Exception {
+    soa.isHidden();
+    soa.has(texts(2, "child", "ns.child"));
+
+    for (int i = 0; i < 40; i++) {
+      assertThat(read(commit(Updates.deleting("child", "ns.child"))).getRcode())
+          .isEqualTo(Rcode.NOERROR);
+    }
+
+    assertThat(soa.transfers()).as("one, and those by lot").isLessThan(15);
+  }
+
   /** named passes over it; without this it would pass by all limits. */
   @Test
   void what_stands_behind_the_last_record_changes_nothing() throws Exception {

@@ -24,6 +24,7 @@ final class Soa implements NamedZones {
   private List<? extends Record> content = List.of();
   private boolean isGone;
   private boolean isHidden;
+  private int transfers;
 
   static SOARecord of(String primary, long serial) {
     Name server = Updates.name(primary);
@@ -81,6 +82,7 @@ final class Soa implements NamedZones {
     if (isGone) {
       throw new IOException("there is no such zone");
     }
+    transfers++;
     for (int from = 0; from < content.size(); from += IN_A_MESSAGE) {
       Message answer = new Message();
       content
@@ -88,6 +90,10 @@ final class Soa implements NamedZones {
           .forEach(record -> answer.addRecord(record, Section.ANSWER));
       onMessage.accept(answer.toWire(65_535));
     }
+  }
+
+  int transfers() {
+    return transfers;
   }
 
   void raiseTo(long serial) {

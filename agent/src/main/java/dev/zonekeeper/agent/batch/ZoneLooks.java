@@ -1,0 +1,93 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.FullestName;
+import dev.zonekeeper.dns.UpdateExtent;
+import dev.zonekeeper.dns.UpdatedNames;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.xbill.DNS.Name;
+
+/**
+ * Looks at all of a zone, for names of which {@code named} does not tell otherwise, and remembers
+ * enough to spare most updates the next look. For each zone to be used by one thread at a time.
+ */
+final class ZoneLooks {
+  /**
+   * So many times as long as it took all of a zone is not looked at again: whoever has such updates
+   * keeps a processor busy with it.
+   */
+  private static final int REST = 3;
+
+  private static final class Look {
+    private long ended;
+    private long restsUntil;
+
+    /** In another epoch others may have led, or the zone is another. Empty: the look failed. */
+    private Optional<ZoneSerial> serial = Optional.empty();
+
+    /** The most records that a name had, and all that updates may have added since. */
+    private long ofAName;
+  }
+
+  private final NamedZones zones;
+  private final Map<Name, Look> looks = new ConcurrentHashMap<>();
+
+  ZoneLooks(NamedZones zones) {
+    this.zones = zones;
+  }
+
+  /**
+   * Hands over the messages of a full transfer.
+   *
+   * @param arrived when the update came that needs it, by {@link System#nanoTime}
+   * @throws IOException also if it is too soon after that for another update
+   */
+  void lookAtAll(Name zone, long arrived, Consumer<byte[]> onMessage)
+      throws IOException, InterruptedException {
+    Optional<ZoneSerial> serial = serial(zone);
+    long begun = System.nanoTime();
+    Look last = looks.get(zone);
+    if (last != null && last.ended - arrived < 0 && last.restsUntil - begun > 0) {
+      throw new IOException("all of zone " + zone + " was looked at a moment ago");
+    }
+    Look look = new Look();
+    try {
+      FullestName fullest = new FullestName();
+      zones.transfer(zone, onMessage.andThen(fullest::take));
+      look.serial = serial;
+      look.ofAName = fullest.records();
+    } finally {
+      look.ended = System.nanoTime();
+      look.restsUntil = look.ended + REST * (look.ended - begun);
+      looks.put(zone, look);
+    }
+  }
+
+  /** It goes to named. */
+  void count(ClientUpdate update) {
+    Look last = looks.get(update.zone());
+    if (last != null) {
+      last.ofAName += UpdatedNames.atMost(update.message());
+    }
+  }
+
+  /** How many records an update changes at most, as far as is known without another look. */
+  int mostChangedBy(ClientUpdate update) throws IOException, InterruptedException {
+    Look last = looks.get(update.zone());
+    boolean holds =
+        last != null
+            && last.ofAName < UpdateExtent.MOST_OF_A_NAME
+            && last.serial.isPresent()
+            && serial(update.zone()).filter(last.serial.get()::isOfEpochOf).isPresent();
+    return holds ? UpdateExtent.most(update.message(), (int) last.ofAName) : update.mostChanged();
+  }
+
+  private Optional<ZoneSerial> serial(Name zone) throws IOException, InterruptedException {
+    return zones.soa(zone).map(soa -> new ZoneSerial(soa.getSerial()));
+  }
+}
