@@ -289,7 +289,8 @@ public final class Gateway {
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
     String zone = leader instanceof Leadership.Here ? commits.idOf(update.name()) : "";
-    return switch (retransmissions.arrived(key.get(), zone, update.tsigKey(), names, leader)) {
+    return switch (retransmissions.arrived(
+        key.get(), zone, update.tsigKey(), names, leader, origin != Origin.CLIENT)) {
       case Retransmissions.First first -> {
         try {
           Answer answer = updates.take(request, update, origin, first::asks);

@@ -50,6 +50,13 @@ final class Retransmissions {
 
   private static final int MOST_COPIES_OF_ONE = 16;
 
+  /**
+   * No member waits for a copy that is passed on: that may be waiting at this very member, for its
+   * own.
+   */
+  private static final Optional<Answer> PASSED_ON =
+      Optional.of(Answer.notLeader("a copy of it is on its way to another member"));
+
   /** Who sent which bytes, as a digest. */
   record Key(long high, long low) {
     private static final MessageDigest SHA_256 = sha256();
@@ -122,6 +129,9 @@ final class Retransmissions {
     /** For those that have come again while it is in flight; null for none. */
     private CompletableFuture<Optional<Answer>> joined;
 
+    /** The same for those from other members, until it is passed on. */
+    private CompletableFuture<Optional<Answer>> joinedByPeers;
+
     private int copies;
     private boolean isDone;
     private Answer answer;
@@ -155,7 +165,13 @@ final class Retransmissions {
 
     /** That leader gets it now. */
     void asks(Leadership.View next) {
-      leader = next;
+      synchronized (Retransmissions.this) {
+        leader = next;
+        if (joinedByPeers != null && next instanceof Leadership.There) {
+          joinedByPeers.complete(PASSED_ON);
+          joinedByPeers = null;
+        }
+      }
     }
 
     /** What its names take. */
@@ -195,9 +211,12 @@ final class Retransmissions {
       }
     }
 
-    private Again again() {
+    private Again again(boolean isFromPeer) {
       if (isDone) {
         return new Again(CompletableFuture.completedFuture(Optional.of(answer)));
+      }
+      if (isFromPeer && leader instanceof Leadership.There) {
+        return new Again(CompletableFuture.completedFuture(PASSED_ON));
       }
       if (copies >= MOST_COPIES_OF_ONE || allCopies >= MOST_COPIES) {
         return new Again(CompletableFuture.completedFuture(Optional.empty()));
@@ -207,7 +226,10 @@ final class Retransmissions {
       if (joined == null) {
         joined = new CompletableFuture<>();
       }
-      return new Again(joined);
+      if (isFromPeer && joinedByPeers == null) {
+        joinedByPeers = joined.copy();
+      }
+      return new Again(isFromPeer ? joinedByPeers : joined);
     }
   }
 
@@ -289,9 +311,15 @@ final class Retransmissions {
    * @param signer the key that it says it is signed with
    * @param names the digests of those that it asks about or changes
    * @param leader who leads now; another member that does remembers the answers to signed messages
+   * @param isFromPeer whether another member has passed it on
    */
   synchronized Arrival arrived(
-      Key key, String zone, Optional<Name> signer, long[] names, Leadership.View leader) {
+      Key key,
+      String zone,
+      Optional<Name> signer,
+      long[] names,
+      Leadership.View leader,
+      boolean isFromPeer) {
     dropOld();
     First known = byKey.get(key);
     if (known != null && known.isDone) {
@@ -301,7 +329,7 @@ final class Retransmissions {
     }
     boolean knowsBetter = leader instanceof Leadership.There && signer.isPresent();
     if (known != null && !(knowsBetter && known.isDone)) {
-      return known.again();
+      return known.again(isFromPeer);
     }
     First first = new First(key, zone, signer, names, leader);
     if (known != null) {
@@ -340,6 +368,7 @@ final class Retransmissions {
     if (first.joined != null) {
       first.joined.complete(made);
       first.joined = null;
+      first.joinedByPeers = null;
       allCopies -= first.copies;
     }
   }

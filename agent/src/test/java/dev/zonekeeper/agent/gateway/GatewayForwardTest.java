@@ -46,6 +46,27 @@ class GatewayForwardTest {
     assertThat(standby.count("zonekeeper_gateway_forwarded")).isEqualTo(1);
   }
 
+  @Test
+  void copiesAtTheOldAndTheNewLeaderDoNotWaitForEachOther() throws Exception {
+    Member old = scene.member(patient());
+    Member next = scene.standby(patient(), old);
+    old.knows("next", next);
+    byte[] sent = signed(update(7));
+    Client atOld = scene.udp(old);
+    Client atNext = scene.udp(next);
+    atOld.send(sent);
+    await().until(() -> old.leadership.waiting() == 1);
+    atNext.send(sent);
+    await().until(() -> old.count("zonekeeper_gateway_retransmissions") == 1);
+
+    next.leadership.is(new Leadership.Here(2));
+    old.leadership.is(new Leadership.There("next", 2));
+
+    assertThat(rcode(atOld.receive())).isEqualTo(Rcode.NOERROR);
+    assertThat(rcode(atNext.receive())).isEqualTo(Rcode.NOERROR);
+    assertThat(next.named.received()).hasSize(1);
+  }
+
   /** Whoever leads now may have changed what it is about. */
   @Test
   void theSameBytesAgainAreNotAnsweredAsByALeaderOfBefore() throws Exception {

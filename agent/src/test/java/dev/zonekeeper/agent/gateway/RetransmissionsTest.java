@@ -168,15 +168,15 @@ class RetransmissionsTest {
     first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
     first(OTHER, FTP).answered(DONE, digests(Set.of(FTP)));
     Retransmissions.Key large = new Retransmissions.Key(3, 0);
-    ((First) retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
+    ((First) retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
         .answered(DONE, digests(many));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
     assertThat(arrives(OTHER, FTP)).isInstanceOf(Again.class);
-    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
+    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
         .isInstanceOf(Again.class);
     first(new Retransmissions.Key(4, 0), FTP).answered(DONE, digests(Set.of(FTP)));
-    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF))
+    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
         .isInstanceOf(Outdated.class);
   }
 
@@ -192,7 +192,7 @@ class RetransmissionsTest {
               .mapToObj(n -> Name.fromConstantString("n" + n + update))
               .collect(Collectors.toSet());
       Retransmissions.Key key = new Retransmissions.Key(10 + i, 0);
-      ((First) retransmissions.arrived(key, ZONE, greedy, digests(names), SELF))
+      ((First) retransmissions.arrived(key, ZONE, greedy, digests(names), SELF, false))
           .answered(small, digests(Set.of()));
     }
 
@@ -230,12 +230,15 @@ class RetransmissionsTest {
   void an_answer_does_not_hold_in_a_zone_that_was_made_again() {
     ((First) arrives(SELF)).answered(DONE, digests(Set.of(WWW)));
 
-    assertThat(retransmissions.arrived(ADDED, "2", Optional.of(FTP), digests(Set.of(WWW)), SELF))
+    assertThat(
+            retransmissions.arrived(
+                ADDED, "2", Optional.of(FTP), digests(Set.of(WWW)), SELF, false))
         .isInstanceOf(Outdated.class);
   }
 
   private Retransmissions.Arrival arrives(Leadership.View leader) {
-    return retransmissions.arrived(ADDED, ZONE, Optional.of(FTP), digests(Set.of(WWW)), leader);
+    return retransmissions.arrived(
+        ADDED, ZONE, Optional.of(FTP), digests(Set.of(WWW)), leader, false);
   }
 
   private First first(Retransmissions.Key key, Name name) {
@@ -243,19 +246,29 @@ class RetransmissionsTest {
   }
 
   private Retransmissions.Arrival arrives(Retransmissions.Key key, Name name) {
-    return retransmissions.arrived(key, ZONE, Optional.empty(), digests(Set.of(name)), SELF);
+    return retransmissions.arrived(key, ZONE, Optional.empty(), digests(Set.of(name)), SELF, false);
   }
 
   private First first(int number) {
     return (First)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), ZONE, Optional.empty(), digests(Set.of()), SELF);
+            new Retransmissions.Key(number, 0),
+            ZONE,
+            Optional.empty(),
+            digests(Set.of()),
+            SELF,
+            false);
   }
 
   private Again again(int number) {
     return (Again)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0), ZONE, Optional.empty(), digests(Set.of()), SELF);
+            new Retransmissions.Key(number, 0),
+            ZONE,
+            Optional.empty(),
+            digests(Set.of()),
+            SELF,
+            false);
   }
 
   private static long[] digests(Set<Name> names) {
