@@ -3,10 +3,6 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: cold}
 ---
-apiVersion: coordination.k8s.io/v1
-kind: Lease
-metadata: {name: cold}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: cold}
@@ -213,3 +209,8 @@ spec:
   ports:
     - {name: dns, port: 53, targetPort: 10053, protocol: UDP}
     - {name: dns-tcp, port: 53, targetPort: 10053, protocol: TCP}
+---
+# Last: deleted before their rights, replicas would make it again, and "kubectl replace --force" would wait in vain.
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: cold}

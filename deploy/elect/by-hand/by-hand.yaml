@@ -3,10 +3,6 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: site}
 ---
-apiVersion: coordination.k8s.io/v1
-kind: Lease
-metadata: {name: site}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: site}
@@ -102,3 +98,8 @@ metadata: {name: site}
 spec:
   selector: {app: site, role: leader}
   ports: [{port: 80, targetPort: 8080}]
+---
+# Last: deleted before their rights, replicas would make it again, and "kubectl replace --force" would wait in vain.
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: site}

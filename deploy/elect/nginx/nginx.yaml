@@ -3,10 +3,6 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: web}
 ---
-apiVersion: coordination.k8s.io/v1
-kind: Lease
-metadata: {name: web}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: web}
@@ -108,3 +104,8 @@ metadata: {name: web}
 spec:
   selector: {app: web, role: leader}
   ports: [{port: 80, targetPort: 8080}]
+---
+# Last: deleted before their rights, replicas would make it again, and "kubectl replace --force" would wait in vain.
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: web}
