@@ -47,7 +47,8 @@ class DeclaredZonesTest {
             "fifth.example",
             "sixth.example",
             "www.sixth.example",
-            "seventh.example");
+            "seventh.example",
+            "eighth.example");
     operator = OperatorOnApi.in(api, "platform", "shop", "guest");
     operator.serverElsewhere(server);
     operator.applyIn(
@@ -98,6 +99,17 @@ class DeclaredZonesTest {
     operator.awaitReason("DNSZone", "second", "DuplicateZone");
     operator.delete("DNSZone", "first");
     operator.awaitReason("DNSZone", "second", "Served");
+  }
+
+  /** The news of the deletion races with the next one's status, and with our last write. */
+  @Test
+  void a_zone_that_is_deleted_just_when_the_next_asks_for_its_name_does_not_keep_that_out() {
+    String spec = "zoneName: eighth.example, clusterRef: elsewhere";
+    for (int i = 0; i < Integer.getInteger("rounds", 50); i++) {
+      operator.apply(manifest("DNSZone", "heir-" + i, spec));
+      operator.awaitReason("DNSZone", "heir-" + i, "Served");
+      operator.delete("DNSZone", "heir-" + i);
+    }
   }
 
   private void provider(String name, String cluster, String... tenants) {

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  */
 final class Bell<R extends HasMetadata> extends AbstractEventSource<Void, R>
     implements ResourceEventAware<R> {
+  private final Tombstones tombstones;
   private final Consumer<R> changed;
 
   /**
@@ -23,8 +24,9 @@ final class Bell<R extends HasMetadata> extends AbstractEventSource<Void, R>
    * @param changed is given each as it was and as it is, when it is new, gone, or has another spec
    *     or other labels; must not block
    */
-  Bell(Consumer<R> changed) {
+  Bell(Tombstones tombstones, Consumer<R> changed) {
     super(Void.class);
+    this.tombstones = tombstones;
     this.changed = changed;
   }
 
@@ -36,6 +38,7 @@ final class Bell<R extends HasMetadata> extends AbstractEventSource<Void, R>
 
   @Override
   public void onResourceCreated(R resource) {
+    tombstones.created(resource);
     changed.accept(resource);
   }
 
@@ -58,6 +61,7 @@ final class Bell<R extends HasMetadata> extends AbstractEventSource<Void, R>
 
   @Override
   public void onResourceDeleted(R resource) {
+    tombstones.deleted(resource);
     changed.accept(resource);
   }
 

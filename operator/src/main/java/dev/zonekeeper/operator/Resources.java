@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,12 @@ final class Resources {
   private final Map<Class<?>, Kept<?>> kinds = new ConcurrentHashMap<>();
   private final CountDownLatch complete = new CountDownLatch(1);
 
-  private record Kept<R extends HasMetadata>(IndexerResourceCache<R> cache, Bell<R> bell) {}
+  private record Kept<R extends HasMetadata>(
+      IndexerResourceCache<R> cache, Tombstones tombstones, Bell<R> bell) {
+    Stream<R> there(Stream<R> listed) {
+      return listed.filter(tombstones::isThere);
+    }
+  }
 
   /**
    * Takes a kind in.
@@ -31,8 +37,10 @@ final class Resources {
    */
   <R extends HasMetadata> List<EventSource<?, R>> keep(
       EventSourceContext<R> controller, Consumer<R> changed) {
-    Bell<R> bell = new Bell<>(changed);
-    kinds.put(controller.getPrimaryResourceClass(), new Kept<>(controller.getPrimaryCache(), bell));
+    IndexerResourceCache<R> cache = controller.getPrimaryCache();
+    Tombstones tombstones = new Tombstones(cache::list, InstantSource.system());
+    Bell<R> bell = new Bell<>(tombstones, changed);
+    kinds.put(controller.getPrimaryResourceClass(), new Kept<>(cache, tombstones, bell));
     return List.of(bell);
   }
 
@@ -52,22 +60,24 @@ final class Resources {
   }
 
   <R extends HasMetadata> Stream<R> all(Class<R> kind) {
-    return kind(kind).stream().flatMap(kept -> kept.cache.list());
+    return kind(kind).stream().flatMap(kept -> kept.there(kept.cache.list()));
   }
 
   <R extends HasMetadata> Stream<R> in(String namespace, Class<R> kind) {
     return kind(kind).stream()
-        .flatMap(
-            kept -> kept.cache.list(one -> namespace.equals(one.getMetadata().getNamespace())));
+        .flatMap(kept ->
+            kept.there(kept.cache.list(one -> namespace.equals(one.getMetadata().getNamespace()))));
   }
 
   /** Those that an index of their cache has under a key. */
   <R extends HasMetadata> Stream<R> by(String index, String key, Class<R> kind) {
-    return kind(kind).stream().flatMap(kept -> kept.cache.byIndex(index, key).stream());
+    return kind(kind).stream().flatMap(kept -> kept.there(kept.cache.byIndex(index, key).stream()));
   }
 
   <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
-    return kind(kind).flatMap(kept -> kept.cache.get(new ResourceID(name, namespace)));
+    return kind(kind)
+        .flatMap(kept ->
+            kept.cache.get(new ResourceID(name, namespace)).filter(kept.tombstones::isThere));
   }
 
   /** Has its controller look at it again. */

@@ -102,7 +102,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
 
   /**
    * Records that it takes, or took; keys and instances, which may be for it; reverse zones, whose
-   * records come from its names; and who waits for a name to be free.
+   * records come from its names; and zones at or below its name, which it may keep out.
    */
   private void tellOthers(DnsZone zone) {
     String namespace = zone.getMetadata().getNamespace();
@@ -114,7 +114,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     tellProvider(zone);
     resources
         .all(DnsZone.class)
-        .filter(other -> isReverseOf(namespace, other) || waitsForAName(other))
+        .filter(other -> isReverseOf(namespace, other) || mayKeepOut(zone, other))
         .forEach(resources::ring);
   }
 
@@ -134,10 +134,14 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     }
   }
 
-  private static boolean waitsForAName(DnsZone zone) {
-    return Conditions.find(zone.getStatus(), Conditions.READY)
-        .filter(ready -> Set.of("DuplicateZone", "ZoneTaken").contains(ready.getReason()))
-        .isPresent();
+  /** Not by the other's status: that may be on its way to the API server. */
+  private static boolean mayKeepOut(DnsZone zone, DnsZone other) {
+    try {
+      return !zone.getMetadata().getUid().equals(other.getMetadata().getUid())
+          && ZoneClaims.name(other).subdomain(ZoneClaims.name(zone));
+    } catch (IllegalArgumentException noName) {
+      return false;
+    }
   }
 
   @Override
