@@ -58,7 +58,7 @@ final class ElectedProgram {
     this.folder = folder;
   }
 
-  /** To the shell or to Java, never to both: for that docs/elect.md promises less. */
+  /** To the shell or to Java, never to both: for that docs/elect-limits.md promises less. */
   Optional<Injection> inject(FaultKind kind, RandomGenerator random)
       throws IOException, InterruptedException {
     if (replicas.isEmpty()) {
