@@ -10,6 +10,7 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class Logging extends ContextAwareBase implements Configurator {
   private static final String PATTERN =
       "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'\", UTC} %-5level %logger{0}: %msg%n";
+
+  /** The system property with the package or class that says more, such as {@code agent.batch}. */
+  private static final String DEBUG = "zonekeeper.debug";
 
   /** The forms that an agent's log has. */
   enum Format {
@@ -67,6 +71,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
   static void ofAgent(Format format, String member) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger("dev.zonekeeper").setLevel(Level.INFO);
+      Optional.ofNullable(System.getProperty(DEBUG))
+          .ifPresent(part -> context.getLogger("dev.zonekeeper." + part).setLevel(Level.DEBUG));
       switch (format) {
         case TEXT -> {}
         case JSON -> jsonOnStdout(context, member);

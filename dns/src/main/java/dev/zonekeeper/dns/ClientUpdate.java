@@ -64,6 +64,11 @@ public final class ClientUpdate {
     return sender.key();
   }
 
+  /** The ID that the client gave it (RFC 8945 section 4.2), whoever has passed it on. */
+  public int id() {
+    return sender.tsig().originalId();
+  }
+
   /** Those that the update asks about or changes. */
   public Set<Name> names() {
     return content.names();

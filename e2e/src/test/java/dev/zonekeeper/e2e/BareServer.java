@@ -4,12 +4,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A {@code named} without Zonekeeper, primary of zones that a key may change and transfer. */
 final class BareServer implements AutoCloseable {
@@ -22,12 +25,24 @@ final class BareServer implements AutoCloseable {
   private Daemon named;
 
   BareServer(Path folder, String... zones) throws IOException {
+    this(folder, Map.of(), zones);
+  }
+
+  /**
+   * @param more further keys, with the rule of each that may change something
+   */
+  BareServer(Path folder, Map<TsigKey, Optional<String>> more, String... zones) throws IOException {
     this.folder = folder;
     this.port = FreePorts.block(1);
     this.key = TsigKey.generate("its-key", new SecureRandom());
     this.keyFile = folder.resolve("its.key");
     key.write(keyFile);
     StringBuilder configuration = new StringBuilder(key.statement());
+    StringBuilder policy = new StringBuilder("grant its-key zonesub ANY;");
+    more.forEach((other, rule) -> {
+      configuration.append(other.statement());
+      rule.ifPresent(one -> policy.append(" grant %s %s;".formatted(other.name(), one)));
+    });
     configuration.append(
         """
         options {
@@ -49,8 +64,8 @@ final class BareServer implements AutoCloseable {
           ns IN A 192.0.2.53
           """);
       configuration.append(
-          "zone \"%s\" { type primary; file \"%s.db\"; update-policy { grant its-key zonesub ANY; }; };\n"
-              .formatted(zone, zone));
+          "zone \"%s\" { type primary; file \"%s.db\"; update-policy { %s }; };\n"
+              .formatted(zone, zone, policy));
     }
     Files.writeString(folder.resolve("named.conf"), configuration);
     start();
@@ -70,6 +85,10 @@ final class BareServer implements AutoCloseable {
   /** Its address, as people write it. */
   String address() {
     return "127.0.0.1:" + port;
+  }
+
+  InetSocketAddress socket() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
   List<String> log() {

@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Has {@code named} judge the updates of a {@link Company}, and knows what each is to be told. */
 final class Judge {
+  private static final Logger LOG = LoggerFactory.getLogger(Judge.class);
 
   /**
    * What named has said.
@@ -82,7 +85,7 @@ final class Judge {
     } else {
       refusals.refused(update);
     }
-    onJudged.accept(List.of(update));
+    judged(List.of(update));
     return answer;
   }
 
@@ -96,11 +99,21 @@ final class Judge {
     return switch (joined.outcome(named.exchange(joined.message(), timeout))) {
       case APPLIED -> {
         updates.forEach(refusals::taken);
-        onJudged.accept(updates);
+        judged(updates);
         yield Optional.of(new Verdict(true, ClientUpdate::applied));
       }
       case REFUSED -> Optional.empty();
       case UNKNOWN -> throw new OutcomeUnknownException("an answer to " + id + " is not named's");
     };
+  }
+
+  private void judged(List<ClientUpdate> updates) {
+    if (LOG.isDebugEnabled()) {
+      LOG.debug(
+          "zone {}: named has judged as one the updates with the IDs {}",
+          updates.getFirst().zone(),
+          updates.stream().map(ClientUpdate::id).toList());
+    }
+    onJudged.accept(updates);
   }
 }

@@ -3,12 +3,10 @@ package dev.zonekeeper.agent.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.agent.named.NamedFixture;
-import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,13 +23,11 @@ import org.xbill.DNS.Update;
 
 /** What comes of updates that go to {@code named} together is what comes of one after the other. */
 class BatchesComparedTest {
-  private static final Duration FOR = Duration.ofSeconds(Long.getLong("compare.seconds", 20));
+  private static final Duration FOR = Duration.ofSeconds(Long.getLong("batches.seconds", 20));
   private static final Duration AT_MOST = FOR.plusMinutes(5);
   private static final List<String> WANTED =
       List.of("together 8", "NOERROR", "REFUSED", "NXRRSET", "YXDOMAIN");
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final TsigKey STRANGER = TsigKey.generate("stranger", RANDOM);
-  private static final TsigKey FORGED = TsigKey.generate("all", RANDOM);
 
   @TempDir private Path folder;
   private Comparison compare;
@@ -53,7 +49,7 @@ class BatchesComparedTest {
     while (System.nanoTime() - begin < (hasSeenAll() ? FOR : AT_MOST).toNanos()) {
       long seed = Long.getLong("compare.seed", RANDOM.nextLong());
       try {
-        compare.of(updates(new Random(seed), sets));
+        compare.of(RandomUpdates.set(new Random(seed), sets));
       } catch (AssertionError e) {
         throw new AssertionError(
             "set %d, seed %d (-Dcompare.seed=%2$d)%n%s".formatted(sets, seed, e.getMessage()), e);
@@ -66,23 +62,6 @@ class BatchesComparedTest {
 
   private boolean hasSeenAll() {
     return compare.seen().keySet().containsAll(WANTED);
-  }
-
-  private static List<byte[]> updates(Random random, int set) {
-    double oddity = List.of(0.0, 0.05, 0.3, 1.0).get(random.nextInt(4));
-    int hosts = List.of(4, 30, 300, 5000).get(random.nextInt(4));
-    RandomUpdates updates = new RandomUpdates(random, set, hosts, oddity);
-    List<TsigKey> others = new ArrayList<>(Comparison.KEYS.keySet());
-    others.add(STRANGER);
-    others.add(FORGED);
-    int count = 2 + random.nextInt(200);
-    List<byte[]> messages = new ArrayList<>();
-    for (int id = 0; id < count; id++) {
-      boolean isUsual = random.nextDouble() < 0.8;
-      messages.add(
-          updates.next(id, isUsual ? Comparison.ALL : others.get(random.nextInt(others.size()))));
-    }
-    return messages;
   }
 
   @Test
@@ -133,7 +112,7 @@ class BatchesComparedTest {
 
   private static byte[] signed(int id, Update update) {
     update.getHeader().setID(id);
-    update.setTSIG(Comparison.ALL.tsig());
+    update.setTSIG(RandomUpdates.ALL.tsig());
     return update.toWire(65_535);
   }
 }

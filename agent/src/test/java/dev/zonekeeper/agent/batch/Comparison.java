@@ -1,5 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
+import static dev.zonekeeper.agent.batch.RandomUpdates.ALL;
+import static dev.zonekeeper.agent.batch.RandomUpdates.KEYS;
 import static dev.zonekeeper.agent.batch.Updates.UNSEEN;
 import static dev.zonekeeper.agent.batch.Updates.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,14 +17,11 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Request;
-import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.LoopbackUdp;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +35,6 @@ import java.util.stream.IntStream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
-import org.xbill.DNS.Section;
-import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.ZoneTransferIn;
 
@@ -47,23 +44,6 @@ import org.xbill.DNS.ZoneTransferIn;
  */
 final class Comparison implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final SecureRandom RANDOM = new SecureRandom();
-
-  /** May do everything. */
-  static final TsigKey ALL = TsigKey.generate("all", RANDOM);
-
-  /** The keys that named has, with what they may do. */
-  static final Map<TsigKey, Optional<String>> KEYS =
-      Map.of(
-          ALL,
-          Optional.of("zonesub ANY"),
-          TsigKey.generate("addresses", RANDOM),
-          Optional.of("zonesub A AAAA"),
-          TsigKey.generate("one-host", RANDOM),
-          Optional.of("subdomain h1.example.com. ANY"),
-          TsigKey.generate("nothing", RANDOM),
-          Optional.empty());
-
   private static final KeyRing RING = KeyRing.of(KEYS.keySet());
 
   private final NamedFixture fixture;
@@ -123,9 +103,9 @@ final class Comparison implements AutoCloseable {
     for (int id : inOrder) {
       byte[] expected = oneByOne.exchange(messages.get(id), TIMEOUT);
       count(Rcode.string(new Message(expected).getRcode()));
-      assertThat(told(messages.get(id), answers.get(id)))
-          .as(() -> "%s%nwith %s".formatted(text(messages.get(id)), togetherWith(id)))
-          .isEqualTo(told(messages.get(id), expected));
+      assertThat(Told.to(messages.get(id), answers.get(id)))
+          .as(() -> "%s%nwith %s".formatted(Told.of(messages.get(id)), togetherWith(id)))
+          .isEqualTo(Told.to(messages.get(id), expected));
     }
     judged.stream()
         .filter(batch -> batch.size() > 1)
@@ -179,34 +159,6 @@ final class Comparison implements AutoCloseable {
     seen.merge(what, 1, Integer::sum);
   }
 
-  /**
-   * All that an answer says, but for two reasons that only we give; of its signature whose it is,
-   * and whether it is right.
-   */
-  private static String told(byte[] request, byte[] answer) throws IOException {
-    Message message = new Message(answer);
-    TSIGRecord signature = message.getTSIG();
-    String signed =
-        signature == null
-            ? "not signed"
-            : "%s, error %d, verified %s"
-                .formatted(signature.getName(), signature.getError(), verified(request, answer));
-    return "%s %s %s %s"
-        .formatted(message.getHeader(), message.getQuestion(), message.getOPT(), signed)
-        .replaceAll(
-            "\\[\\{Extended DNS Error: PROHIBITED: (this deletion needs a key of the cluster|it was signed at another time)}] ",
-            "");
-  }
-
-  private static String verified(byte[] request, byte[] answer) throws IOException {
-    Message message = new Message(answer);
-    Optional<TsigKey> key = RING.find(message.getTSIG().getName());
-    return key.isEmpty()
-        ? "by nobody"
-        : Rcode.TSIGstring(
-            key.get().tsig().verify(message, answer, new Message(request).getTSIG()));
-  }
-
   private static List<String> zone(NameServer server) throws Exception {
     ZoneTransferIn transfer =
         ZoneTransferIn.newAXFR(NamedFixture.ZONE, server.address(), ALL.tsig());
@@ -227,17 +179,7 @@ final class Comparison implements AutoCloseable {
   }
 
   private static String text(List<ClientUpdate> batch) {
-    return batch.stream().map(update -> text(update.message())).toList().toString();
-  }
-
-  private static String text(byte[] message) {
-    try {
-      Message update = new Message(message);
-      return "asks %s, changes %s"
-          .formatted(update.getSection(Section.PREREQ), update.getSection(Section.UPDATE));
-    } catch (IOException e) {
-      return "unreadable";
-    }
+    return batch.stream().map(update -> Told.of(update.message())).toList().toString();
   }
 
   @Override

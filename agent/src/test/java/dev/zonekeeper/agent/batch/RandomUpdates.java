@@ -2,9 +2,15 @@ package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.TsigKey;
+import java.security.SecureRandom;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -21,7 +27,27 @@ import org.xbill.DNS.Type;
  * 2.4 and 2.5), over so few names and values that they often meet, with mistakes among them. SOA
  * records are not: those get other serials than from a bare named.
  */
-final class RandomUpdates {
+public final class RandomUpdates {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** May do everything. */
+  public static final TsigKey ALL = TsigKey.generate("all", RANDOM);
+
+  /** The keys that named has, with what they may do. */
+  public static final Map<TsigKey, Optional<String>> KEYS =
+      Map.of(
+          ALL,
+          Optional.of("zonesub ANY"),
+          TsigKey.generate("addresses", RANDOM),
+          Optional.of("zonesub A AAAA"),
+          TsigKey.generate("one-host", RANDOM),
+          Optional.of("subdomain h1.example.com. ANY"),
+          TsigKey.generate("nothing", RANDOM),
+          Optional.empty());
+
+  private static final TsigKey STRANGER = TsigKey.generate("stranger", RANDOM);
+  private static final TsigKey FORGED = TsigKey.generate("all", RANDOM);
+
   private static final Name ZONE = NamedFixture.ZONE;
   private static final Name IN_CAPITALS = Name.fromConstantString("EXAMPLE.com.");
 
@@ -72,15 +98,33 @@ final class RandomUpdates {
    * @param hosts how many names are used the most
    * @param oddity how much of it is odd, from 0 to 1
    */
-  RandomUpdates(Random random, int set, int hosts, double oddity) {
+  private RandomUpdates(Random random, int set, int hosts, double oddity) {
     this.random = random;
     this.set = set;
     this.hosts = hosts;
     this.oddity = oddity;
   }
 
+  /**
+   * Some to be sent at once; their IDs are their places.
+   *
+   * @param set a number that no other set of the zone has
+   */
+  public static List<byte[]> set(Random random, int set) {
+    double oddity = List.of(0.0, 0.05, 0.3, 1.0).get(random.nextInt(4));
+    int hosts = List.of(4, 30, 300, 5000).get(random.nextInt(4));
+    RandomUpdates updates = new RandomUpdates(random, set, hosts, oddity);
+    List<TsigKey> others =
+        Stream.concat(KEYS.keySet().stream(), Stream.of(STRANGER, FORGED))
+            .sorted(Comparator.comparing(TsigKey::name))
+            .toList();
+    return IntStream.range(0, 2 + random.nextInt(200))
+        .mapToObj(id -> updates.next(id, random.nextDouble() < 0.8 ? ALL : updates.oneOf(others)))
+        .toList();
+  }
+
   /** An UPDATE with that ID, signed with the key. */
-  byte[] next(int id, TsigKey key) {
+  private byte[] next(int id, TsigKey key) {
     Message update = new Message(id);
     update.getHeader().setOpcode(Opcode.UPDATE);
     Name zone = isOdd(0.1) ? IN_CAPITALS : ZONE;

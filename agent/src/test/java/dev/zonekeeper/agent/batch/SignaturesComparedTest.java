@@ -33,7 +33,7 @@ import org.xbill.DNS.Update;
  * sees only ours: each update here waits with others that are good.
  */
 class SignaturesComparedTest {
-  private static final TsigKey KEY = Comparison.ALL;
+  private static final TsigKey KEY = RandomUpdates.ALL;
 
   @TempDir private Path folder;
   private Comparison compare;
