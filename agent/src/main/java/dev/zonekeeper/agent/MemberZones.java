@@ -161,7 +161,7 @@ final class MemberZones {
   }
 
   /** Tries again what has failed, as on a full disk: nobody asks for it a second time. */
-  void makeUp() {
+  synchronized void makeUp() {
     if (isBehind) {
       isBehind = false;
       attempt(() -> {
@@ -169,6 +169,8 @@ final class MemberZones {
         refresh();
       });
     }
+    // A full transfer may have begun just when its zone went.
+    attempt(() -> parts.home().markers().keepOnly(named.plan().ids().keySet()));
   }
 
   /** The zones that this member has. */

@@ -260,7 +260,8 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   }
 
   private void startThreads() {
-    threads.start("election", () -> election.run(member));
+    // Not anew: of its last decision only a part may have been carried out.
+    threads.startOnce("election", () -> election.run(member));
     threads.start("lease-watch", lease::watch);
     threads.start("named-watch", () -> named.watch(follow::isUnheeded));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);

@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,8 +82,8 @@ final class Stocktaking {
 
   /** Checks what this member began with, and then takes inventories until interrupted. */
   void run() throws InterruptedException {
-    awaitLoaded(zonesOf(olderFiles));
-    List<Name> old = zonesOf(olderFiles);
+    awaitLoaded(zonesOf(olderFiles).keySet());
+    Set<Name> old = zonesOf(olderFiles).keySet();
     if (!old.isEmpty()) {
       giveUp("the files of " + old + " are older than they were");
     }
@@ -100,18 +100,26 @@ final class Stocktaking {
     }
   }
 
-  /** What named cannot load is for {@link DataCheck} to judge: it may be so at all members. */
-  private List<Name> zonesOf(Set<String> files) {
-    return files.isEmpty()
-        ? List.of()
-        : named.zones().stream()
-            .filter(zone -> files.contains(fileOf(zone)) && named.error(zone).isEmpty())
-            .toList();
+  /**
+   * Each with its file: a moment later its name may mean another. What named cannot load is for
+   * {@link DataCheck} to judge: it may be so at all members.
+   */
+  private Map<Name, String> zonesOf(Set<String> files) {
+    Map<Name, String> found = new TreeMap<>();
+    if (!files.isEmpty()) {
+      for (Name zone : named.zones()) {
+        String itsFile = fileOf(zone);
+        if (files.contains(itsFile) && named.error(zone).isEmpty()) {
+          found.put(zone, itsFile);
+        }
+      }
+    }
+    return found;
   }
 
-  private void awaitLoaded(List<Name> zones) throws InterruptedException {
+  private void awaitLoaded(Set<Name> zones) throws InterruptedException {
     try {
-      named.awaitZones(Set.copyOf(zones));
+      named.awaitZones(zones);
     } catch (IOException e) {
       LOG.debug("they count as old", e);
     }
@@ -147,10 +155,10 @@ final class Stocktaking {
   synchronized void take() throws InterruptedException {
     try {
       Map<String, ZoneSerial> serials = serialsOfServed();
-      for (Name zone : zonesOf(last.older(serials))) {
-        ZoneSerial had = last.serials().get(fileOf(zone));
-        if (!hasGoneBack(zone, had)) {
-          serials.put(fileOf(zone), had);
+      for (Map.Entry<Name, String> zone : zonesOf(last.older(serials)).entrySet()) {
+        ZoneSerial had = last.serials().get(zone.getValue());
+        if (!hasGoneBack(zone.getKey(), had)) {
+          serials.put(zone.getValue(), had);
         }
       }
       if (isChecked && !(serials.equals(last.serials()) && Files.exists(file))) {

@@ -74,6 +74,13 @@ public interface Place {
   /** Deletes a seed or a key that was kept; what came from elsewhere is left alone. */
   void discard(Path kept) throws IOException, OperationFailed;
 
+  /** The same for the seed of a zone that has gone, unless another zone has it, too. */
+  default void discardSeed(Path seed) throws IOException, OperationFailed {
+    if (cluster().zones().stream().noneMatch(zone -> zone.seed().equals(Optional.of(seed)))) {
+      discard(seed);
+    }
+  }
+
   /** The lease, if there is one. */
   Optional<Lease> lease() throws IOException, OperationFailed;
 

@@ -61,7 +61,7 @@ public final class ZoneRemoval {
         GONE);
     Optional<Path> seed = named.flatMap(ClusterFile.Zone::seed);
     if (seed.isPresent()) {
-      place.discard(seed.get());
+      place.discardSeed(seed.get());
     }
   }
 

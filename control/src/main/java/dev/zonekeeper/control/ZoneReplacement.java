@@ -65,7 +65,7 @@ public final class ZoneReplacement {
         cluster -> exchanged(cluster, after, before),
         List.of(text),
         seed);
-    place.discard(before.seed().orElseThrow());
+    place.discardSeed(before.seed().orElseThrow());
     StatusReader reader = new StatusReader(place);
     waiting.until(() -> behind(reader.read(), text, next), SERVED);
     return next;

@@ -188,6 +188,24 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     }
   }
 
+  @Test
+  void a_seed_stays_while_another_zone_has_it() throws Exception {
+    Path seed = Files.copy(zoneFile("", 1), cluster.dir().resolve("seeds/shared.zone"));
+    LocalCluster.edit(
+        cluster.dir().resolve("cluster.json"),
+        whole -> {
+          for (String name : List.of(zone, "second." + zone)) {
+            whole.withArray("zones").addObject().put("name", name).put("seed", "seeds/shared.zone");
+          }
+        });
+    awaitWords("second." + zone);
+
+    cluster.zonekeeper("zone remove", zone).expect(0);
+    assertThat(seed).exists();
+    cluster.zonekeeper("zone remove", "second." + zone).expect(0);
+    assertThat(seed).doesNotExist();
+  }
+
   /** As an older copy of the file would, or one list in the place of another. */
   @Test
   void a_file_that_takes_most_zones_away_at_once_takes_none() throws Exception {

@@ -89,11 +89,18 @@ public final class ResyncMarkers {
     return new HashSet<>(durable.keySet());
   }
 
+  /** Removes the marks of all zones but these: nobody needs the data of others. */
+  public void keepOnly(Set<Name> zones) throws IOException {
+    for (Name zone : new HashSet<>(standing)) {
+      if (!zones.contains(zone)) {
+        remove(zone);
+      }
+    }
+  }
+
   /** Nothing has been promised for any zone any more. */
   void clear() throws IOException {
-    for (Name zone : new HashSet<>(standing)) {
-      remove(zone);
-    }
+    keepOnly(Set.of());
   }
 
   /** What the file is called is for people. */

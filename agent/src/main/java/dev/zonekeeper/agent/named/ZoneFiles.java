@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -412,14 +413,16 @@ public final class ZoneFiles {
    * fsync the folder), so a file that has the serial is complete. It does so by itself after a full
    * transfer, and some time after {@link Rndc#sync} has returned.
    *
-   * @return whether the file has the serial; false if it did not within the time
+   * @return whether the file has the serial; false if it did not within the time, or the zone has
+   *     gone
    */
   public boolean durablySaved(Name zone, long serial, Duration within)
       throws IOException, InterruptedException {
     ZoneSerial wanted = new ZoneSerial(serial);
     long deadline = System.nanoTime() + within.toNanos();
     Duration poll = FIRST_POLL;
-    while (true) {
+    String id = ids.get(zone);
+    while (Objects.equals(id, ids.get(zone))) {
       OptionalLong saved = savedSerial(zone);
       if (saved.isPresent() && new ZoneSerial(saved.getAsLong()).isAtLeast(wanted)) {
         force(file(zone));
@@ -432,6 +435,7 @@ public final class ZoneFiles {
       Thread.sleep(poll);
       poll = poll.compareTo(LAST_POLL) < 0 ? poll.multipliedBy(2) : LAST_POLL;
     }
+    return false;
   }
 
   private static void force(Path path) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,17 @@ class ResyncMarkersTest {
 
     assertThat(later.losable()).containsExactlyInAnyOrder(ZONE, OTHER);
     assertThat(later.isSet(ZONE)).isTrue();
+  }
+
+  @Test
+  void theMarkOfAZoneThatHasGoneGoesAndNoOther() throws IOException {
+    markers.set(ZONE);
+    markers.set(OTHER);
+
+    markers.keepOnly(Set.of(ZONE));
+
+    assertThat(markers.isSet(OTHER)).isFalse();
+    assertThat(new ResyncMarkers(folder).losable()).containsExactly(ZONE);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -273,6 +275,19 @@ class ZoneFilesTest {
 
     assertThat(files.durablySaved(ZONE, 4294967290L, Duration.ZERO)).isTrue();
     assertThat(files.durablySaved(ZONE, 6, Duration.ZERO)).isFalse();
+  }
+
+  @Test
+  void nobodyWaitsUntilAZoneIsSavedThatHasGone() throws Exception {
+    files.ids(Map.of(ZONE, "1"));
+    FutureTask<Boolean> saved =
+        new FutureTask<>(() -> files.durablySaved(ZONE, 1, Duration.ofHours(1)));
+    Thread waiting = Thread.ofVirtual().start(saved);
+    await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+
+    files.ids(Map.of());
+
+    assertThat(saved).succeedsWithin(NamedFixture.LIMIT).isEqualTo(false);
   }
 
   private OptionalLong saved(String text) throws Exception {
