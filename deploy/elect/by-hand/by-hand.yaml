@@ -71,7 +71,7 @@ spec:
         - name: elect
           restartPolicy: Always
           image: registry.example/zonekeeper:0.1.0
-          args: [elect, --lease, site, --by-hand, site, --http, "8081"]
+          args: [elect, --lease, site, --by-hand, site, --only-with, app=site, --http, "8081"]
           # A rollout goes on when it takes part.
           startupProbe: {httpGet: {path: /readyz/candidate, port: 8081}, periodSeconds: 1, failureThreshold: 1000000}
           env:

@@ -171,6 +171,7 @@ final class ElectPageTest {
         .until(() ->
             Program.of("nsupdate", "-t", "2", "-k", key.toString()).reading(update).run().exit()
                 == 0);
+    assertThat(run("works.example.com")).contains("\"yes\"");
     String leader = kubectl("get", "pod", "-l", "app=cold,role=leader", "-o", "name");
 
     kubectl("delete", leader, "--wait=false");

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +57,10 @@ class PodRolesTest {
   }
 
   private PodRoles roles(String self) throws IOException {
+    return roles(self, OwnPod.Rules.NONE);
+  }
+
+  private PodRoles roles(String self, OwnPod.Rules rules) throws IOException {
     Api api = pods.api();
     open.add(api);
     PodRoles roles =
@@ -65,7 +70,7 @@ class PodRolesTest {
             self,
             "web",
             "role",
-            OwnPod.Rules.NONE,
+            rules,
             TIMING,
             new Log(
                 line -> {
@@ -324,6 +329,24 @@ class PodRolesTest {
     }
     assertThat(List.of("a", "alien", "b")).map(pods::role).containsOnly("leader");
     assertThat(said).filteredOn(line -> line.contains("pod alien has role=leader")).hasSize(1);
+  }
+
+  /** kubectl debug copies the labels of a pod, and not its annotations. */
+  @Test
+  void a_pod_of_no_election_loses_the_label_if_the_service_selects_it() throws IOException {
+    pods.create("alien", Map.of("app", "other", "role", "leader"));
+    pods.create("before", Map.of("app", "web", "role", "leader"));
+    pods.create("own", Map.of("app", "web"));
+    PodRoles own = roles("own", new OwnPod.Rules(Optional.of("app=web"), Optional.empty(), false));
+
+    own.leads(2, () -> true);
+    await().atMost(SOON).until(() -> pods.role("own").equals("leader"));
+    assertThat(pods.role("before")).isEqualTo("standby");
+
+    pods.create("copy", Map.of("app", "web", "role", "leader"));
+    own.leads(2, () -> true); // it looks now, not in ten seconds
+    await().atMost(SOON).until(() -> pods.role("copy").equals("standby"));
+    assertThat(pods.role("alien")).isEqualTo("leader");
   }
 
   /** A renewal is answered after the deadline, and counts all the same. */

@@ -89,11 +89,19 @@ public final class OwnPod implements Nomination {
   private Optional<String> lackedLabel(Json pod) {
     return rules
         .onlyWith()
-        .filter(wanted -> {
-          String[] parts = wanted.split("=", 2);
-          return !parts[1].equals(pod.get("metadata").get("labels").get(parts[0]).text());
-        })
+        .filter(_ -> !isOfItsService(pod.get("metadata")))
         .map(wanted -> "its pod lacks the label " + wanted);
+  }
+
+  /**
+   * Whether a pod, by its metadata, is known to be one of those among which the Service chooses.
+   */
+  boolean isOfItsService(Json pod) {
+    return rules
+        .onlyWith()
+        .map(wanted -> wanted.split("=", 2))
+        .filter(parts -> parts[1].equals(pod.get("labels").get(parts[0]).text()))
+        .isPresent();
   }
 
   /** As an EndpointSlice has it: one that is being deleted is not ready either. */

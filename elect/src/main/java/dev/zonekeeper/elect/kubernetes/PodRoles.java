@@ -333,7 +333,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         pods + "?labelSelector=" + label + "%20in%20(" + LEADER + "," + STANDBY + ")" + NOT_ENDED,
         other -> {
           failUnless(leader.still());
-          if (isOurs(other) && !other.get("name").text().equals(self)) {
+          if (isRival(other) && !other.get("name").text().equals(self)) {
             fence(other, leader);
           }
         });
@@ -399,7 +399,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     api.forEachMetadata(
         pods + "?labelSelector=" + label + "%3D" + LEADER,
         other -> {
-          if (!isOurs(other)) {
+          if (!isRival(other)) {
             warnIfOfNoElection(other);
           } else if (!other.get("name").text().equals(self)
               && other.get("annotations").get(termKey).number() <= term
@@ -416,6 +416,14 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
           "pod %s has %s=%s and is in no election; if the Service selects it, remove that label"
               .formatted(pod.get("name").text(), label, LEADER));
     }
+  }
+
+  /** Also one of no election that gets the leader's clients, as a copy of that for debugging. */
+  private boolean isRival(Json pod) {
+    return isOurs(pod)
+        || (!pod.get("annotations").has(LEASE)
+            && LEADER.equals(pod.get("labels").get(label).text())
+            && own.isOfItsService(pod));
   }
 
   private boolean isOurs(Json pod) {
