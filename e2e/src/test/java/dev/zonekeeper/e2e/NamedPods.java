@@ -96,13 +96,15 @@ final class NamedPods implements AutoCloseable {
   }
 
   void label(String pod, String key, String value) {
+    patch(pod, "{\"labels\": {\"%s\": \"%s\"}}".formatted(key, value));
+  }
+
+  void patch(String pod, String metadata) {
     client
         .pods()
         .inNamespace(NAMESPACE)
         .withName(pod)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\": {\"labels\": {\"%s\": \"%s\"}}}".formatted(key, value));
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": " + metadata + "}");
   }
 
   /** What a kubelet says. */
@@ -182,11 +184,7 @@ final class NamedPods implements AutoCloseable {
   }
 
   void removeAnnotations(String pod) {
-    client
-        .pods()
-        .inNamespace(NAMESPACE)
-        .withName(pod)
-        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": null}}");
+    patch(pod, "{\"annotations\": null}");
   }
 
   void removeRole(String name) {

@@ -31,6 +31,8 @@ class PodRolesTest {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final Timing TIMING =
       new Timing(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofMillis(200));
+  private static final OwnPod.Rules ONLY_WITH =
+      new OwnPod.Rules(Optional.of("app=web"), Optional.empty(), false);
 
   private final ApiServer server;
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -337,16 +339,50 @@ class PodRolesTest {
     pods.create("alien", Map.of("app", "other", "role", "leader"));
     pods.create("before", Map.of("app", "web", "role", "leader"));
     pods.create("own", Map.of("app", "web"));
-    PodRoles own = roles("own", new OwnPod.Rules(Optional.of("app=web"), Optional.empty(), false));
+    PodRoles own = roles("own", ONLY_WITH);
 
     own.leads(2, () -> true);
     await().atMost(SOON).until(() -> pods.role("own").equals("leader"));
-    assertThat(pods.role("before")).isEqualTo("standby");
+    assertThat(pods.role("before")).isEmpty();
 
     pods.create("copy", Map.of("app", "web", "role", "leader"));
     own.leads(2, () -> true); // it looks now, not in ten seconds
-    await().atMost(SOON).until(() -> pods.role("copy").equals("standby"));
+    await().atMost(SOON).until(() -> pods.role("copy").isEmpty());
     assertThat(pods.role("alien")).isEqualTo("leader");
+  }
+
+  /** Its Deployment may select by that label, and would make one pod after the other. */
+  @Test
+  void not_if_something_else_owns_it() throws IOException {
+    pods.create("old", Map.of("app", "web", "role", "leader"));
+    pods.patch(
+        "old",
+        """
+        {"ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "old", "uid": "1"}]}\
+        """);
+    pods.create("own", Map.of("app", "web"));
+
+    roles("own", ONLY_WITH).leads(2, () -> true);
+
+    await().atMost(SOON).until(() -> said.toString().contains("pod old has role=leader"));
+    assertThat(pods.role("old")).isEqualTo("leader");
+  }
+
+  /** An election that this pod is in, too, cannot be about the same label; any other can. */
+  @Test
+  void nor_if_another_election_may_have_given_it() throws IOException {
+    for (String name : List.of("copy", "shard")) {
+      pods.create(name, Map.of("app", "web", "role", "leader"));
+      pods.patch(name, "{\"annotations\": {\"zonekeeper.dev/lease\": \"of-" + name + "\"}}");
+    }
+    pods.create("own", Map.of("app", "web"));
+    pods.patch("own", "{\"annotations\": {\"of-copy.zonekeeper.dev/term\": \"2\"}}");
+
+    roles("own", ONLY_WITH).leads(2, () -> true);
+
+    await().atMost(SOON).until(() -> pods.role("own").equals("leader"));
+    assertThat(pods.role("copy")).isEmpty();
+    assertThat(pods.role("shard")).isEqualTo("leader");
   }
 
   /** A renewal is answered after the deadline, and counts all the same. */

@@ -7,6 +7,7 @@ import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.elect.kubernetes.ByHand;
 import dev.zonekeeper.elect.kubernetes.OwnPod;
 import dev.zonekeeper.elect.kubernetes.PodRoles;
+import dev.zonekeeper.elect.kubernetes.Token;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -129,7 +130,9 @@ final class ElectCommand {
   }
 
   private Candidate candidate(Timing timing, Hands hands) throws IOException {
-    String self = given.get(Option.NAME).orElseGet(ElectCommand::hostName);
+    Path account = Path.of(given.get(Option.SERVICE_ACCOUNT).orElseThrow());
+    Optional<String> ownPod = Token.pod(account);
+    String self = given.get(Option.NAME).or(() -> ownPod).orElseGet(ElectCommand::hostName);
     if (self.length() > LONGEST_NAME) {
       throw new Wrong(
           "%s: at most %d characters".formatted(given.saidBy(Option.NAME), LONGEST_NAME));
@@ -150,7 +153,6 @@ final class ElectCommand {
               .orElseThrow(
                   () -> new Wrong("which lease? Give --lease, LEASE_NAME or --lease-file"));
       checkName(Option.LEASE, lease, OBJECT);
-      Path account = Path.of(given.get(Option.SERVICE_ACCOUNT).orElseThrow());
       Api api = keep(Api.ofPod(given.environment(), account, timing.renewDeadline().dividedBy(3)));
       String namespace = namespace(account);
       store = new ApiLease(api, namespace, lease, timing, log());
@@ -165,7 +167,7 @@ final class ElectCommand {
       String label = given.get(Option.LABEL).orElseThrow();
       if (!label.equals("none")) {
         checkName(Option.LABEL, label, LABEL);
-        String pod = given.environment().getOrDefault("POD_NAME", self);
+        String pod = given.environment().getOrDefault("POD_NAME", ownPod.orElse(self));
         checkName(Option.NAME, pod, OBJECT);
         PodRoles roles =
             keep(new PodRoles(api, namespace, pod, lease, label, podRules(), timing, log()));

@@ -104,7 +104,7 @@ public record Json(Object value) {
   }
 
   /**
-   * Writes maps, lists, text and numbers.
+   * Writes maps, lists, text, numbers and null.
    *
    * @param object with values of these kinds
    */
@@ -118,6 +118,7 @@ public record Json(Object value) {
 
   private static void write(JsonGenerator json, Object value) throws IOException {
     switch (value) {
+      case null -> json.writeNull();
       case Map<?, ?> object -> writeObject(json, object);
       case List<?> array -> {
         json.writeStartArray();

@@ -15,7 +15,7 @@ enum Option {
       "--by-hand",
       "CONFIGMAP[/KEY]",
       "Only the pod that this key names may lead (default key: leader). Empty: nobody"),
-  NAME("--name", "NAME", "This replica, or else the name of the machine", "POD_NAME", ""),
+  NAME("--name", "NAME", "This replica, or else the name of its pod or machine", "POD_NAME", ""),
   LABEL(
       "--label",
       "KEY",

@@ -7,6 +7,7 @@ import dev.zonekeeper.elect.Nomination;
 import dev.zonekeeper.elect.Timing;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
   private final Thread thread;
   private Optional<String> uid = Optional.empty();
+
+  /** The metadata of its pod, at the last look. */
+  private Json mine = Json.NOTHING;
 
   /** Its pod was of this election, whoever has taken the annotations off since. */
   private volatile boolean isLabelOurs;
@@ -188,6 +192,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       if (!uid.get().equals(pod.get("uid").text())) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
+      mine = pod;
       if (isOurs(pod)) {
         isLabelOurs = true;
       }
@@ -418,12 +423,22 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     }
   }
 
-  /** Also one of no election that gets the leader's clients, as a copy of that for debugging. */
   private boolean isRival(Json pod) {
-    return isOurs(pod)
-        || (!pod.get("annotations").has(LEASE)
-            && LEADER.equals(pod.get("labels").get(label).text())
-            && own.isOfItsService(pod));
+    return isOurs(pod) || isCopy(pod);
+  }
+
+  /**
+   * Whether it gets the leader's clients without being in the election, as a copy of the leader for
+   * debugging does. Not one whose label may be that of another election, or be what its owner
+   * selects by: a Deployment would make others without end.
+   */
+  private boolean isCopy(Json pod) {
+    Json notes = pod.get("annotations");
+    Json owners = pod.get("ownerReferences");
+    return LEADER.equals(pod.get("labels").get(label).text())
+        && own.isOfItsService(pod)
+        && (!notes.has(LEASE) || mine.get("annotations").has(notes.get(LEASE).text() + TERM))
+        && (owners.items().isEmpty() || owners.equals(mine.get("ownerReferences")));
   }
 
   private boolean isOurs(Json pod) {
@@ -433,6 +448,11 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   private void takeFrom(Json other, long term, String why) throws IOException {
     try {
+      if (!isOurs(other)) {
+        change(other, Collections.singletonMap(label, null), Map.of());
+        log.say("took %s=%s from pod %s".formatted(label, LEADER, other.get("name").text()));
+        return;
+      }
       patch(other, STANDBY, why, Optional.of(Long.toString(term)));
       if (LEADER.equals(other.get("labels").get(label).text())) {
         own.tellFor(pods + "/" + other.get("name").text(), false, why);
@@ -456,6 +476,15 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             term.orElse(known),
             AFTER,
             pod.get("resourceVersion").text());
+    change(pod, Map.of(label, role), annotations);
+    if (pod.get("name").text().equals(self)) {
+      isLabelOurs = true;
+    }
+  }
+
+  /** Unless the pod has changed since it was read. */
+  private void change(Json pod, Map<String, String> labels, Map<String, String> annotations)
+      throws IOException {
     Map<String, ?> metadata =
         Map.of(
             "uid",
@@ -463,13 +492,10 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
             "resourceVersion",
             pod.get("resourceVersion").text(),
             "labels",
-            Map.of(label, role),
+            labels,
             "annotations",
             annotations);
     api.patchMetadata(pods + "/" + pod.get("name").text(), Map.of("metadata", metadata));
-    if (pod.get("name").text().equals(self)) {
-      isLabelOurs = true;
-    }
   }
 
   /** Returns when the last word is said, or after a second. */
