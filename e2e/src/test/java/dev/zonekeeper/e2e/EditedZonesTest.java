@@ -198,7 +198,11 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
             whole.withArray("zones").addObject().put("name", name).put("seed", "seeds/shared.zone");
           }
         });
-    awaitWords("second." + zone);
+    cluster.awaitStatus(
+        "both are there",
+        s ->
+            s.zones().stream().filter(z -> z.name().endsWith(zone) && z.committed() != null).count()
+                == 2);
 
     cluster.zonekeeper("zone remove", zone).expect(0);
     assertThat(seed).exists();
