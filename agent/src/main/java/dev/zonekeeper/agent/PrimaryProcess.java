@@ -332,10 +332,15 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
 
   private void watchLeaders() throws InterruptedException {
     OldLeaders old = new OldLeaders(parts.peers(), parts.timing().writeHold().dividedBy(2));
+    var view = election.now();
+    if (otherLeader().isPresent()) {
+      follow.follower().hurry(); // it may not ask for what was confirmed before this start
+    }
     while (!Thread.interrupted()) {
-      var view = election.now();
       election.standing().leaderName().ifPresent(old::leads);
-      if (!election.awaitOther(view, Duration.ofSeconds(1)).equals(view)) {
+      var before = view;
+      view = election.awaitOther(before, Duration.ofSeconds(1));
+      if (!view.equals(before)) {
         follow.follower().hurry(); // whoever leads next
       }
     }
