@@ -83,6 +83,7 @@ public final class CommitDesk implements Commits {
   private final Map<String, Rests> rests = new ConcurrentHashMap<>();
   private final Admissions admissions;
   private final Room room = Room.ofHeap();
+  private final Room roomForMissed = Room.ofHeap();
 
   private Optional<Long> epoch = Optional.empty();
   private Set<MemberId> waitsFor = Set.of();
@@ -526,6 +527,11 @@ public final class CommitDesk implements Commits {
 
   Room room() {
     return room;
+  }
+
+  /** For what is on its way to members that come back. */
+  Room roomForMissed() {
+    return roomForMissed;
   }
 
   MemberLink link() {

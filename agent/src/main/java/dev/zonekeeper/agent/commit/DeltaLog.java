@@ -69,7 +69,8 @@ public final class DeltaLog {
     octets = 0;
   }
 
-  private static long size(Delta delta) {
+  /** What it takes in memory, in octets, roughly. */
+  static long size(Delta delta) {
     return delta.octets() + (long) PER_RECORD * (delta.removed().size() + delta.added().size() + 2);
   }
 

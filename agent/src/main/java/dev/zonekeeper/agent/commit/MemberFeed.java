@@ -188,13 +188,7 @@ final class MemberFeed {
     boolean comesBack = comesBack(out);
     Outcome outcome;
     try {
-      Confirmation answer = null;
-      for (List<Delta> part : parts(out)) {
-        answer = ask(out, part);
-        if (answer.verdict() != Confirmation.Verdict.DURABLE) {
-          break;
-        }
-      }
+      Confirmation answer = comesBack ? askForMissed(out) : ask(out, out.changes());
       ZoneSerial has = new ZoneSerial(answer.serial());
       boolean isKnown =
           answer.verdict() == Confirmation.Verdict.DURABLE || !has.equals(out.serial());
@@ -225,19 +219,39 @@ final class MemberFeed {
   }
 
   /**
-   * The changes, one part for each message. A member that comes back gets all since where it is, in
-   * a few large steps, and nothing else meanwhile: its named would pull each update of that time by
-   * itself, wait twice for the disk with each, and never get as far as the others.
+   * A member that comes back gets all since where it is, in a few large steps, and nothing else
+   * meanwhile: its named would pull each update of that time by itself, wait twice for the disk
+   * with each, and never get as far as the others. That is left to it only where other zones take
+   * all the room.
    */
-  private List<List<Delta>> parts(CommitLine.Outgoing out)
+  private Confirmation askForMissed(CommitLine.Outgoing out)
       throws IOException, InterruptedException {
-    if (!comesBack(out)) {
-      return List.of(out.changes());
-    }
     triedFrom = out.between();
     isComingBack = true;
+    Optional<Confirmation> last = askInSteps(out);
+    return last.isPresent() ? last.get() : ask(out, out.changes());
+  }
+
+  /** The last answer; empty if the steps are not known, or there is no room for them. */
+  private Optional<Confirmation> askInSteps(CommitLine.Outgoing out)
+      throws IOException, InterruptedException {
     List<Delta> missed = desk.source().between(zone.zone(), out.between().get(), out.serial());
-    return missed.isEmpty() ? List.of(out.changes()) : missed.stream().map(List::of).toList();
+    long size = missed.stream().mapToLong(DeltaLog::size).sum();
+    if (missed.isEmpty() || !desk.roomForMissed().take(size)) {
+      return Optional.empty();
+    }
+    try {
+      Confirmation answer = null;
+      for (Delta step : missed) {
+        answer = ask(out, List.of(step));
+        if (answer.verdict() != Confirmation.Verdict.DURABLE) {
+          break;
+        }
+      }
+      return Optional.of(answer);
+    } finally {
+      desk.roomForMissed().give(size);
+    }
   }
 
   /**

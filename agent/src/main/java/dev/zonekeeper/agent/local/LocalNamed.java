@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,12 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   /** What is left of a message's 64 KiB for what else is in it. */
   private static final int STEP_OCTETS = 60_000;
 
+  /**
+   * Each may take some MiB, and a few short updates can change that much in any number of zones.
+   */
+  private static final int LONG_READS = 3;
+
+  private final Semaphore longReads = new Semaphore(LONG_READS, true);
   private final NameServer server;
   private final ZoneFiles files;
   private final DnsPool pool;
@@ -149,7 +156,12 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     TransferReader reader = TransferReader.ofIxfr(zone, base.getSerial());
     if (!reader.take(pool.exchange(bytes, ANSWER_LIMIT))) {
       reader = TransferReader.ofIxfr(zone, base.getSerial());
-      readWholeStream(reader, bytes);
+      longReads.acquire();
+      try {
+        readWholeStream(reader, bytes);
+      } finally {
+        longReads.release();
+      }
     }
     return reader;
   }

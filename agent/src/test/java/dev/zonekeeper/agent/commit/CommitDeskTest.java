@@ -300,6 +300,34 @@ final class CommitDeskTest {
     assertThat(asked).hasValue(4);
   }
 
+  /** What it has missed in all zones together may be more than the leader's heap. */
+  @Test
+  void what_it_has_missed_is_left_to_its_named_while_other_zones_take_the_room() {
+    zone.counts.set(false);
+    zone.serial.addAndGet(3);
+    Queue<CommitRequest> requests = new ConcurrentLinkedQueue<>();
+    member =
+        (name, request, timeout) -> {
+          requests.add(request);
+          return requests.size() > 1
+              ? confirmed(name, request, timeout)
+              : new Confirmation(
+                  request.zone(),
+                  ZoneSerial.firstOf(EPOCH).value(),
+                  request.epoch(),
+                  new Sender(OTHER.name(), OTHER.incarnation()),
+                  Confirmation.Verdict.NOT_YET,
+                  "");
+        };
+    assertThat(desk.roomForMissed().take(Runtime.getRuntime().maxMemory() / 8)).isTrue();
+
+    lead();
+
+    await().untilAsserted(() -> assertThat(desk.committed()).containsKey(ZONE));
+    assertThat(zone.asOf).isNotEmpty();
+    assertThat(requests).allMatch(request -> request.changes().isEmpty());
+  }
+
   @Test
   void a_member_that_has_more_than_it_was_asked_for_gets_what_follows_on_that() throws Exception {
     zone.counts.set(false);
