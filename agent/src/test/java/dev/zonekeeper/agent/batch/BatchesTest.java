@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -183,6 +184,18 @@ class BatchesTest {
       throws Exception {
     Update unsigned = new Update(NamedFixture.ZONE);
     unsigned.delete(Updates.name("a"), type);
+
+    assertThat(read(commit(unsigned.toWire())).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
+  }
+
+  /** Nor for one such record that is not there. */
+  @ParameterizedTest
+  @CsvSource({"PTR, host.example.org.", "SRV, 1 1 1 host.example.org."})
+  void nor_with_that_of_one_record_that_is_judged_by_its_target(String type, String data)
+      throws Exception {
+    Update unsigned = new Update(NamedFixture.ZONE);
+    unsigned.delete(Updates.name("a"), Type.value(type), data);
 
     assertThat(read(commit(unsigned.toWire())).getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(sent).isEmpty();
