@@ -123,7 +123,8 @@ data:
     mkdir -p "$new/old"
     look # after a change, so that no cache answers
     if [ "$ZONEKEEPER_TERM" -le "${last:-0}" ]; then
-      echo "the volume is that of term $last; if the Lease was made anew since, keep only term-$last, as term-0" >&2
+      echo "this is term $ZONEKEEPER_TERM, and the volume is that of term $last. If the Lease was made anew, each try counts one up." \
+        "To skip them: kubectl patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": $last}}'" >&2
       exit 1
     fi
     for old in $(grep -Ex '(new|term)-[0-9]+' <<<"$all"); do

@@ -73,7 +73,7 @@ final class ColdStandbyTest {
     new Leader(10).serving().close();
 
     try (Leader late = new Leader(9)) {
-      late.awaitLine("keep only term-10, as term-0");
+      late.awaitLine("patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": 10}}'");
     }
   }
 
