@@ -13,6 +13,7 @@ import dev.zonekeeper.cluster.config.ZoneMemory;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import dev.zonekeeper.dns.AddedRecords;
+import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
 import java.io.IOException;
@@ -190,11 +191,14 @@ final class NewZones {
     for (Name name : names) {
       boolean isBeingSigned = parts.local().isBeingSigned(name); // first: it may be done soon
       Signatures signatures = new Signatures();
-      if (!isGivenOut(name, signatures::take, wish)) {
+      DsAtNameServer ds = new DsAtNameServer(name);
+      Consumer<byte[]> onMessage = signatures::take;
+      if (!isGivenOut(name, onMessage.andThen(ds::take), wish)) {
         continue;
       }
       SOARecord soa = parts.local().read(name, Optional.empty()).head();
-      Optional<String> objection = SoaUpdate.objection(soa);
+      Optional<String> objection =
+          SoaUpdate.objection(soa).or(() -> ds.found().map(NewZones::aboutDs));
       if (objection.isPresent()) {
         refused.add(name, objection.get(), wish);
         continue;
@@ -234,6 +238,11 @@ final class NewZones {
       }
     }
     return serials;
+  }
+
+  private static String aboutDs(Name server) {
+    return "its name server %s has a DS record, and BIND might not load it again; give the server another name"
+        .formatted(server.toString(true));
   }
 
   /** Waits until all in-sync members hold the zones, and refuses those that they do not take. */

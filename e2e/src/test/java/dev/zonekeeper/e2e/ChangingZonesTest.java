@@ -11,6 +11,7 @@ import dev.zonekeeper.control.ZoneRemoval;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
@@ -31,12 +32,15 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /**
  * Zones and rights that come, go and come again by command while clients write, members are away,
  * and the leader dies.
  */
 final class ChangingZonesTest extends WithAZoneOfItsOwn {
+  private static final String DS = "1 8 2 " + "ab".repeat(32);
+
   /** The first client is there before the zone is. */
   @RepeatedTest(2)
   void what_a_zone_acknowledges_while_it_is_made_is_there_after_the_leader_has_died()
@@ -226,6 +230,38 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
 
     assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
         .contains("is not signed, and has RRSIG at w." + zone);
+  }
+
+  /** BIND loads it only until an update deletes the name that comes before the server's. */
+  @Test
+  void and_one_whose_name_server_has_a_ds_record() throws Exception {
+    Path file = zoneFile("a A 192.0.2.1\nns NS ns.example.org.\nns DS " + DS, 1);
+
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("its name server ns." + zone + " has a DS record");
+  }
+
+  @Test
+  void no_update_gives_it_one_but_other_delegations_get_theirs() throws Exception {
+    Path file = zoneFile("child NS ns.example.org.\nns.child A 192.0.2.1", 1);
+    cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(0);
+
+    assertThat(adding("ns NS ns.example.org.", "ns DS " + DS)).isEqualTo("REFUSED");
+    assertThat(adding("child DS " + DS, "child A 192.0.2.1")).isEqualTo("NOERROR");
+    assertThat(adding("@ NS ns2", "ns2 A 192.0.2.1")).isEqualTo("NOERROR");
+    assertThat(adding("@ NS child")).isEqualTo("REFUSED");
+    assertThat(adding("@ NS ns.child")).isEqualTo("NOERROR");
+  }
+
+  /** The answer to one update with these records: owner, type, data. */
+  private String adding(String... records) throws IOException {
+    Name origin = Names.absolute(zone);
+    Update update = new Update(origin);
+    for (String record : records) {
+      String[] words = record.split(" ", 3);
+      update.add(Name.fromString(words[0], origin), Type.value(words[1]), 60, words[2]);
+    }
+    return Updates.sendOverTcp(leaderAddress(), Updates.signed(update, key));
   }
 
   /** With longer ones no member's named could ask for the next change. */

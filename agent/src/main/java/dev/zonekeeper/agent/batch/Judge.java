@@ -76,11 +76,18 @@ final class Judge {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    byte[] answer =
-        update.setsSoa()
-            ? soaUpdates.exchange(update, timeout)
-            : named.exchange(update.message(), timeout);
+    byte[] answer;
+    try {
+      answer =
+          update.setsSoa()
+              ? soaUpdates.exchange(update, timeout)
+              : named.exchange(update.message(), timeout);
+    } catch (OutcomeUnknownException e) {
+      largeChanges.mayBeApplied(update);
+      throw e;
+    }
     if (JoinedUpdate.isApplied(answer)) {
+      largeChanges.mayBeApplied(update);
       refusals.taken(update);
     } else {
       refusals.refused(update);

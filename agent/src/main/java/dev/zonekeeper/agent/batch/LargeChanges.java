@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
@@ -8,6 +9,7 @@ import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -21,7 +23,7 @@ import org.xbill.DNS.Type;
  * Refuses updates that change too many records of their zone at once, or give a name too many types
  * of them. {@code named} compares each record that an update changes with all that the same update
  * has changed before, and one of its threads does nothing else meanwhile: no other zone's update
- * that is its turn to do.
+ * that is its turn to do. Also those after which a next leader would not load the zone.
  */
 final class LargeChanges {
   /**
@@ -70,6 +72,11 @@ final class LargeChanges {
           "the zone would get more than %d different types from TYPE%d up within an hour"
               .formatted(RareTypes.MOST, RareTypes.FIRST));
 
+  private static final ExtendedError DS_AT_NAME_SERVER =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "a name server of the zone would have a DS record, and BIND might not load it again");
+
   private static final ExtendedError TOO_MANY_COPIES =
       new ExtendedError(
           ExtendedError.PROHIBITED,
@@ -112,6 +119,8 @@ final class LargeChanges {
     try {
       if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
         why = TOO_MANY_TYPES;
+      } else if (givesDsToNameServer(List.of(update), arrived)) {
+        why = DS_AT_NAME_SERVER;
       } else if (mayBeTooLarge
           && looks.mostChangedBy(update) > MOST
           && !changesFew(update)
@@ -119,8 +128,7 @@ final class LargeChanges {
           && changed(update, arrived) > MOST) {
         why = TOO_LARGE;
       } else if (mayHaveTooManyTypes
-          && !rareTypes.admit(
-              update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
+          && !rareTypes.fit(update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
         why = TOO_MANY_RARE_TYPES;
       } else if (!largeRrsets.admit(List.of(update), arrived)) {
         why = TOO_MANY_COPIES;
@@ -135,6 +143,13 @@ final class LargeChanges {
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
   }
 
+  /** It went to named alone, which has not refused it. */
+  void mayBeApplied(ClientUpdate update) {
+    if (TypesAtNames.mayBeTooMany(update.message())) {
+      rareTypes.count(update.zone(), TypesAtNames.addedBy(update.message()).all());
+    }
+  }
+
   /** If not, named has the answer to that. */
   private boolean isServed(ClientUpdate update) throws IOException, InterruptedException {
     return zones.soa(update.zone()).isPresent();
@@ -143,17 +158,40 @@ final class LargeChanges {
   private boolean hasTooManyTypes(ClientUpdate update, long arrived)
       throws IOException, InterruptedException {
     TypesAtNames types = TypesAtNames.addedBy(update.message());
-    for (Name name : types.names()) {
+    lookAt(types.names(), update, arrived, types::take);
+    return types.areTooMany();
+  }
+
+  private boolean givesDsToNameServer(List<ClientUpdate> updates, long arrived)
+      throws IOException, InterruptedException {
+    ClientUpdate first = updates.getFirst();
+    DsAtNameServer ds = new DsAtNameServer(first.zone());
+    updates.forEach(update -> ds.takeAdded(update.message()));
+    if ((ds.servers().isEmpty() && !ds.isDsAdded())
+        || !hasRights.test(first.key().name(), first.zone())) {
+      return false;
+    }
+    lookAt(List.copyOf(ds.servers()), first, arrived, ds::take);
+    if (ds.isDsAdded()) {
+      zones.at(first.zone(), first.zone(), Type.NS).ifPresent(ds::take);
+    }
+    return ds.found().isPresent();
+  }
+
+  /** Hands over all that these names have in the update's zone, and maybe more. */
+  private void lookAt(
+      Collection<Name> names, ClientUpdate update, long arrived, Consumer<byte[]> onMessage)
+      throws IOException, InterruptedException {
+    for (Name name : names) {
       Optional<byte[]> answer = allAt(update.zone(), name);
       if (answer.isEmpty()) {
         if (isServed(update)) {
-          looks.lookAtAll(update.zone(), arrived, types::take);
+          looks.lookAtAll(update.zone(), arrived, onMessage);
         }
-        break;
+        return;
       }
-      types.take(answer.get());
+      onMessage.accept(answer.get());
     }
-    return types.areTooMany();
   }
 
   /** Told without the whole zone, which may be large. */
@@ -189,7 +227,11 @@ final class LargeChanges {
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
     try {
-      boolean may = changeFewTogether(updates) && largeRrsets.admit(updates, System.nanoTime());
+      long now = System.nanoTime();
+      boolean may =
+          changeFewTogether(updates)
+              && !givesDsToNameServer(updates, now)
+              && largeRrsets.admit(updates, now);
       if (may) {
         updates.forEach(looks::count);
       }

@@ -26,21 +26,26 @@ final class RareTypes {
   private long since;
 
   /**
-   * Whether the zone may get records of these types, which count from now on if so.
+   * Whether the zone may get records of these types.
    *
    * @param nanos now, by {@link System#nanoTime()}
    */
-  synchronized boolean admit(Name zone, Set<Integer> types, long nanos) {
+  synchronized boolean fit(Name zone, Set<Integer> types, long nanos) {
     if (given.isEmpty() || nanos - since > WITHIN.toNanos()) {
       given.clear();
       since = nanos;
     }
+    return with(zone, types).size() <= MOST;
+  }
+
+  /** It has got them, or may have. What is refused must not count: it may be any key's. */
+  synchronized void count(Name zone, Set<Integer> types) {
+    given.put(zone, with(zone, types));
+  }
+
+  private Set<Integer> with(Name zone, Set<Integer> types) {
     Set<Integer> all = new HashSet<>(given.getOrDefault(zone, Set.of()));
     types.stream().filter(type -> type >= FIRST).forEach(all::add);
-    if (all.size() > MOST) {
-      return false;
-    }
-    given.put(zone, all);
-    return true;
+    return all;
   }
 }

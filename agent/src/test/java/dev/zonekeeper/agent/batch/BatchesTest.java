@@ -202,6 +202,26 @@ class BatchesTest {
   }
 
   @Test
+  void only_updates_that_named_takes_use_up_the_rare_types_of_their_zone() throws Exception {
+    named = (message, timeout) -> answer(message, Rcode.REFUSED);
+    for (int i = 0; i <= RareTypes.MOST; i++) {
+      commit(addingOfType(1_000 + i));
+    }
+    named = (message, timeout) -> answer(message, Rcode.NOERROR);
+
+    for (int i = 0; i < RareTypes.MOST; i++) {
+      assertThat(read(commit(addingOfType(2_000 + i))).getRcode()).isEqualTo(Rcode.NOERROR);
+    }
+    assertThat(read(commit(addingOfType(3_000))).getRcode()).isEqualTo(Rcode.REFUSED);
+  }
+
+  private static byte[] addingOfType(int type) throws IOException {
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(Updates.name("a"), type, 60, "\\# 1 00");
+    return Updates.signed(update);
+  }
+
+  @Test
   void an_update_that_is_far_larger_without_its_pointers_is_not_kept_so() {
     Update update = new Update(NamedFixture.ZONE);
     Name owner = Updates.name(("a".repeat(60) + ".").repeat(3) + "a");

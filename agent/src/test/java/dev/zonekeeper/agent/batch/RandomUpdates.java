@@ -187,8 +187,18 @@ public final class RandomUpdates {
       case 2 -> withData(name, data(), DClass.NONE, isOdd(0.05) ? 1 : 0);
       default ->
           withData(
-              name, data(), isOdd(0.02) ? DClass.CH : DClass.IN, 60L * (1 + random.nextInt(2)));
+              name,
+              dataFor(name),
+              isOdd(0.02) ? DClass.CH : DClass.IN,
+              60L * (1 + random.nextInt(2)));
     };
+  }
+
+  /** A cluster refuses a DS record at one of the zone's name servers; a bare named takes it. */
+  private String dataFor(Name name) {
+    String data = data();
+    boolean mayBeServer = name.toString().toLowerCase(Locale.ROOT).startsWith("ns");
+    return mayBeServer && data.startsWith("DS ") ? dataFor(name) : data;
   }
 
   private Record withData(Name name, String text, int dclass, long ttl) {

@@ -17,19 +17,20 @@ final class RareTypesTest {
   @BeforeEach
   void aZoneHasHadAllThatItMay() {
     for (int i = 0; i < RareTypes.MOST; i++) {
-      assertThat(types.admit(ZONE, Set.of(1_000 + i), 0)).isTrue();
+      assertThat(types.fit(ZONE, Set.of(1_000 + i), 0)).isTrue();
+      types.count(ZONE, Set.of(1_000 + i));
     }
   }
 
   @Test
   void one_more_has_to_wait_for_the_next_hour() {
-    assertThat(types.admit(ZONE, Set.of(9_000), Duration.ofMinutes(59).toNanos())).isFalse();
-    assertThat(types.admit(ZONE, Set.of(9_000), Duration.ofMinutes(61).toNanos())).isTrue();
+    assertThat(types.fit(ZONE, Set.of(9_000), Duration.ofMinutes(59).toNanos())).isFalse();
+    assertThat(types.fit(ZONE, Set.of(9_000), Duration.ofMinutes(61).toNanos())).isTrue();
   }
 
   @Test
   void the_same_ones_common_ones_and_other_zones_go_on() {
-    assertThat(types.admit(ZONE, Set.of(1_000, Type.HTTPS, Type.URI), 0)).isTrue();
-    assertThat(types.admit(Name.root, Set.of(9_000), 0)).isTrue();
+    assertThat(types.fit(ZONE, Set.of(1_000, Type.HTTPS, Type.URI), 0)).isTrue();
+    assertThat(types.fit(Name.root, Set.of(9_000), 0)).isTrue();
   }
 }
