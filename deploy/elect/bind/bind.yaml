@@ -20,13 +20,6 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: cold}
 subjects: [{kind: ServiceAccount, name: cold}]
 ---
 apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: cold}
-spec:
-  accessModes: [ReadWriteMany]
-  resources: {requests: {storage: 1Gi}}
----
-apiVersion: v1
 kind: ConfigMap
 metadata: {name: cold}
 data:

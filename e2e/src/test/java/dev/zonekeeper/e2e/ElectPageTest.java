@@ -54,6 +54,7 @@ final class ElectPageTest {
       kubectl("delete", "--ignore-not-found", "--wait=false", "-f", manifest(example));
     }
     kubectl("delete", "--ignore-not-found", "configmap/site", "secret/cold-key");
+    kubectl("delete", "--ignore-not-found", "--wait=false", "persistentvolumeclaim/cold");
   }
 
   private static String manifest(String example) {
