@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
@@ -213,6 +214,19 @@ class BatchesTest {
       assertThat(read(commit(addingOfType(2_000 + i))).getRcode()).isEqualTo(Rcode.NOERROR);
     }
     assertThat(read(commit(addingOfType(3_000))).getRcode()).isEqualTo(Rcode.REFUSED);
+  }
+
+  @Test
+  void a_ds_record_at_a_name_server_is_refused_in_company_too() throws Exception {
+    soa.has(List.of(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns"))));
+    Update ds = new Update(NamedFixture.ZONE);
+    ds.add(Updates.name("ns"), Type.DS, 60, "1 8 2 " + "ab".repeat(32));
+
+    List<FutureTask<byte[]>> answers =
+        atOnce(List.of(Updates.adding("first"), Updates.signed(ds), Updates.adding("b")));
+
+    assertThat(read(answers.get(1).get()).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
   private static byte[] addingOfType(int type) throws IOException {
