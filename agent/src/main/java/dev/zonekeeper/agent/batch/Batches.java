@@ -55,7 +55,7 @@ public final class Batches implements Updates {
   private final Exchanger named;
   private final Exchanger strangers;
   private final Commits commits;
-  private final LargeChanges largeChanges;
+  private final Safeguards safeguards;
   private final Judge judge;
   private final Replies replies;
   private final Supplier<KeyRing> keys;
@@ -79,8 +79,7 @@ public final class Batches implements Updates {
    * @param clock to judge and make signatures by
    * @param onJudged told of what named has taken, or refused, as one, for each zone in the order in
    *     which it did; must not block
-   * @param onTooLarge told of the zone when an update is refused because it changes too many
-   *     records at once
+   * @param onRefused told of the zone when an update is refused that a bare named would take
    */
   public Batches(
       Exchanger named,
@@ -91,17 +90,17 @@ public final class Batches implements Updates {
       Supplier<KeyRing> keys,
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged,
-      Consumer<Name> onTooLarge) {
+      Consumer<Name> onRefused) {
     this.named = named;
     this.strangers = strangers;
     this.commits = commits;
     this.replies = new Replies(keys, clock);
-    this.largeChanges = new LargeChanges(zones, hasRights, replies, onTooLarge);
+    this.safeguards = new Safeguards(zones, hasRights, replies, onRefused);
     this.judge =
         new Judge(
             this::toNamed,
             new SoaUpdates(this::toNamed, zones, clock),
-            largeChanges,
+            safeguards,
             refusals,
             clock,
             onJudged);

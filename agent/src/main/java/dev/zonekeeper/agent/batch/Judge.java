@@ -34,7 +34,7 @@ final class Judge {
 
   private final Exchanger named;
   private final SoaUpdates soaUpdates;
-  private final LargeChanges largeChanges;
+  private final Safeguards safeguards;
   private final Refusals refusals;
   private final Clock clock;
   private final Consumer<List<ClientUpdate>> onJudged;
@@ -45,13 +45,13 @@ final class Judge {
   Judge(
       Exchanger named,
       SoaUpdates soaUpdates,
-      LargeChanges largeChanges,
+      Safeguards safeguards,
       Refusals refusals,
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged) {
     this.named = named;
     this.soaUpdates = soaUpdates;
-    this.largeChanges = largeChanges;
+    this.safeguards = safeguards;
     this.refusals = refusals;
     this.clock = clock;
     this.onJudged = onJudged;
@@ -72,7 +72,7 @@ final class Judge {
   /** The message as it is, but for a serial of the zone; named's answer as it is. */
   private byte[] alone(ClientUpdate update, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    Optional<byte[]> refusal = largeChanges.refusal(update);
+    Optional<byte[]> refusal = safeguards.refusal(update);
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -83,11 +83,11 @@ final class Judge {
               ? soaUpdates.exchange(update, timeout)
               : named.exchange(update.message(), timeout);
     } catch (OutcomeUnknownException e) {
-      largeChanges.mayBeApplied(update);
+      safeguards.mayBeApplied(update);
       throw e;
     }
     if (JoinedUpdate.isApplied(answer)) {
-      largeChanges.mayBeApplied(update);
+      safeguards.mayBeApplied(update);
       refusals.taken(update);
     } else {
       refusals.refused(update);
@@ -98,7 +98,7 @@ final class Judge {
 
   private Optional<Verdict> together(List<ClientUpdate> updates, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (!largeChanges.mayGoTogether(updates)) {
+    if (!safeguards.mayGoTogether(updates)) {
       return Optional.empty();
     }
     int id = ThreadLocalRandom.current().nextInt(0x10000);

@@ -6,15 +6,18 @@ import dev.zonekeeper.dns.FullestName;
 import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.UpdatedNames;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
 
 /**
- * Looks at all of a zone, for names of which {@code named} does not tell otherwise, and remembers
- * enough to spare most updates the next look. For each zone to be used by one thread at a time.
+ * Looks at what names have. For those of which {@code named} does not tell otherwise it looks at
+ * all of the zone, and remembers enough to spare most updates the next look. For each zone to be
+ * used by one thread at a time.
  */
 final class ZoneLooks {
   /**
@@ -66,6 +69,33 @@ final class ZoneLooks {
       look.restsUntil = look.ended + REST * (look.ended - begun);
       looks.put(zone, look);
     }
+  }
+
+  /** Hands over all that these names have in the zone, and maybe more. */
+  void lookAt(Name zone, Collection<Name> names, long arrived, Consumer<byte[]> onMessage)
+      throws IOException, InterruptedException {
+    for (Name name : names) {
+      Optional<byte[]> answer = allAt(zone, name);
+      if (answer.isEmpty()) {
+        if (isServed(zone)) {
+          lookAtAll(zone, arrived, onMessage);
+        }
+        return;
+      }
+      onMessage.accept(answer.get());
+    }
+  }
+
+  /** All that a name has in the zone; empty if named does not tell that by itself. */
+  Optional<byte[]> allAt(Name zone, Name owner) throws IOException, InterruptedException {
+    return zones
+        .at(zone, owner, Type.ANY)
+        .filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
+  }
+
+  /** If not, named has the answer to its updates. */
+  boolean isServed(Name zone) throws IOException, InterruptedException {
+    return serial(zone).isPresent();
   }
 
   /** It goes to named. */

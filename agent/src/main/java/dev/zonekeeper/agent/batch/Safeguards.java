@@ -1,0 +1,169 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.DsAtNameServer;
+import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.RrsetCopies;
+import dev.zonekeeper.dns.TypesAtNames;
+import dev.zonekeeper.dns.net.NotSentException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Type;
+
+/**
+ * Refuses some updates that a bare {@code named} takes: those that would hold up other zones, take
+ * more memory than a member has, or leave a zone that no next leader loads.
+ */
+final class Safeguards {
+  private static final ExtendedError TOO_LARGE =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "it changes more than %d records at once, and others would wait: send it in parts"
+              .formatted(LargeChanges.MOST));
+
+  private static final ExtendedError TOO_MANY_TYPES =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "a name would have records of more than %d unusual types".formatted(TypesAtNames.MOST));
+
+  private static final ExtendedError TOO_MANY_RARE_TYPES =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "the zone would get more than %d different types from TYPE%d up within an hour"
+              .formatted(RareTypes.MOST, RareTypes.FIRST));
+
+  private static final ExtendedError DS_AT_NAME_SERVER =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "a name server of the zone would have a DS record, and BIND might not load it again");
+
+  private static final ExtendedError TOO_MANY_COPIES =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "too many changes in RRsets of more than %d octets, at once or within %d minutes"
+              .formatted(RrsetCopies.SMALL, LargeRrsets.PERIOD.toMinutes()));
+
+  private final NamedZones zones;
+  private final ZoneLooks looks;
+  private final BiPredicate<Name, Name> hasRights;
+  private final LargeChanges largeChanges;
+  private final LargeRrsets largeRrsets;
+  private final RareTypes rareTypes = new RareTypes();
+  private final Replies replies;
+  private final Consumer<Name> onRefused;
+
+  /**
+   * @param hasRights whether a key, the first, may change anything in a zone
+   * @param onRefused told of the zone
+   */
+  Safeguards(
+      NamedZones zones,
+      BiPredicate<Name, Name> hasRights,
+      Replies replies,
+      Consumer<Name> onRefused) {
+    this.zones = zones;
+    this.looks = new ZoneLooks(zones);
+    this.largeChanges = new LargeChanges(looks);
+    this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
+    this.hasRights = hasRights;
+    this.replies = replies;
+    this.onRefused = onRefused;
+  }
+
+  /**
+   * What to answer to such an update; empty if it may go to named, which refuses those without
+   * rights at once. To be asked when no other update of the zone is at named: what that adds would
+   * not be counted.
+   *
+   * @throws NotSentException it is not known whether it is one
+   */
+  Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
+    boolean mayBeTooLarge = update.mostChanged() > LargeChanges.MOST;
+    boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
+    if ((mayBeTooLarge || mayHaveTooManyTypes)
+        && !hasRights.test(update.key().name(), update.zone())) {
+      return Optional.empty();
+    }
+    long arrived = System.nanoTime();
+    ExtendedError why;
+    try {
+      if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
+        why = TOO_MANY_TYPES;
+      } else if (givesDsToNameServer(List.of(update), arrived)) {
+        why = DS_AT_NAME_SERVER;
+      } else if (largeChanges.isTooLarge(update, arrived)) {
+        why = TOO_LARGE;
+      } else if (mayHaveTooManyTypes
+          && !rareTypes.fit(update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
+        why = TOO_MANY_RARE_TYPES;
+      } else if (!largeRrsets.admit(List.of(update), arrived)) {
+        why = TOO_MANY_COPIES;
+      } else {
+        looks.count(update);
+        return Optional.empty();
+      }
+    } catch (IOException e) {
+      throw new NotSentException(e.getMessage(), e);
+    }
+    onRefused.accept(update.zone());
+    return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
+  }
+
+  /** It went to named alone, which has not refused it. */
+  void mayBeApplied(ClientUpdate update) {
+    if (TypesAtNames.mayBeTooMany(update.message())) {
+      rareTypes.count(update.zone(), TypesAtNames.addedBy(update.message()).all());
+    }
+  }
+
+  /**
+   * Whether several may go to named as one.
+   *
+   * @param updates of one key and different names of one zone, {@link LargeChanges#MOST_TOGETHER}
+   *     at most
+   */
+  boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
+    try {
+      long now = System.nanoTime();
+      boolean may =
+          largeChanges.changeFewTogether(updates)
+              && !givesDsToNameServer(updates, now)
+              && largeRrsets.admit(updates, now);
+      if (may) {
+        updates.forEach(looks::count);
+      }
+      return may;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private boolean hasTooManyTypes(ClientUpdate update, long arrived)
+      throws IOException, InterruptedException {
+    TypesAtNames types = TypesAtNames.addedBy(update.message());
+    looks.lookAt(update.zone(), types.names(), arrived, types::take);
+    return types.areTooMany();
+  }
+
+  private boolean givesDsToNameServer(List<ClientUpdate> updates, long arrived)
+      throws IOException, InterruptedException {
+    ClientUpdate first = updates.getFirst();
+    DsAtNameServer ds = new DsAtNameServer(first.zone());
+    updates.forEach(update -> ds.takeAdded(update.message()));
+    if ((ds.servers().isEmpty() && !ds.isDsAdded())
+        || !hasRights.test(first.key().name(), first.zone())) {
+      return false;
+    }
+    looks.lookAt(first.zone(), List.copyOf(ds.servers()), arrived, ds::take);
+    if (ds.isDsAdded()) {
+      zones.at(first.zone(), first.zone(), Type.NS).ifPresent(ds::take);
+    }
+    return ds.found().isPresent();
+  }
+}
