@@ -76,7 +76,7 @@ final class Glance {
             default -> true;
           };
       boolean isOdd =
-          opcode == Opcode.UPDATE && (isExcessive(cursor) || !Wire.isName(message, cursor.start()));
+          opcode == Opcode.UPDATE && (isExcessive(cursor) || !hasReadableNames(message, cursor));
       if (!wellPlaced || isOdd) {
         return false;
       }
@@ -89,6 +89,19 @@ final class Glance {
    */
   private static boolean isExcessive(RecordCursor cursor) {
     return cursor.section() == RecordCursor.AUTHORITY && cursor.ttl() > ZoneRecords.MAX_TTL;
+  }
+
+  /**
+   * BIND follows pointers where we do not, and what a name hides from us nobody has checked: the
+   * owner, and the name server that is added.
+   */
+  private static boolean hasReadableNames(byte[] message, RecordCursor cursor) {
+    boolean addsServer =
+        cursor.section() == RecordCursor.AUTHORITY
+            && cursor.type() == Type.NS
+            && cursor.dclass() == DClass.IN;
+    return Wire.isName(message, cursor.start())
+        && (!addsServer || Wire.isName(message, cursor.dataAt()));
   }
 
   private boolean opt(RecordCursor cursor) {

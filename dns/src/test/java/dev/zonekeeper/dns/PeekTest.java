@@ -243,6 +243,28 @@ class PeekTest {
   }
 
   @Test
+  void an_update_whose_name_server_is_behind_too_many_pointers_is_malformed() {
+    assertThat(Peek.of(addingServerBehind(100))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(addingServerBehind(200))).isInstanceOf(Peek.Malformed.class);
+  }
+
+  private static byte[] addingServerBehind(int pointers) {
+    ByteSink sink = new ByteSink(1_000).bytes(query());
+    sink.u16(0xC000 | 12).u16(Type.NULL).u16(DClass.IN).u32(0).u16(2 * pointers);
+    int last = 12;
+    for (int i = 0; i < pointers; i++) {
+      int here = sink.size();
+      sink.u16(0xC000 | last);
+      last = here;
+    }
+    sink.u16(0xC000 | 12).u16(Type.NS).u16(DClass.IN).u32(0).u16(2).u16(0xC000 | last);
+    byte[] update = sink.toBytes();
+    update[2] = Opcode.UPDATE << 3;
+    update[9] = 2;
+    return update;
+  }
+
+  @Test
   void counts_that_promise_more_than_there_is_are_malformed() {
     byte[] boasting = query();
     Arrays.fill(boasting, 6, 12, (byte) 0xFF);

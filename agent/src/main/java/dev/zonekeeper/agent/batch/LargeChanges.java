@@ -47,30 +47,16 @@ final class LargeChanges {
    * @param arrived when it came, by {@link System#nanoTime}
    */
   boolean isTooLarge(ClientUpdate update, long arrived) throws IOException, InterruptedException {
-    return update.mostChanged() > MOST
-        && looks.mostChangedBy(update) > MOST
-        && !changesFew(update)
-        && looks.isServed(update.zone())
-        && changed(update, arrived) > MOST;
-  }
-
-  /** Told without the whole zone, which may be large. */
-  private boolean changesFew(ClientUpdate update) throws IOException, InterruptedException {
-    UpdateExtent extent = UpdateExtent.of(update.message());
-    for (Name name : extent.names()) {
-      Optional<byte[]> answer = looks.allAt(update.zone(), name);
-      if (answer.isEmpty()) {
-        return false;
-      }
-      extent.take(answer.get());
+    if (update.mostChanged() <= MOST || looks.mostChangedBy(update) <= MOST) {
+      return false;
     }
-    return extent.records() <= MOST;
-  }
-
-  private int changed(ClientUpdate update, long arrived) throws IOException, InterruptedException {
-    UpdateExtent extent = UpdateExtent.of(update.message());
-    looks.lookAtAll(update.zone(), arrived, extent::take);
-    return extent.records();
+    UpdateExtent asked = UpdateExtent.of(update.message());
+    Questions questions = looks.questions(update.zone(), asked.names().size());
+    if (questions.allAt(asked.names(), asked::take) && asked.records() <= MOST) {
+      return false;
+    }
+    UpdateExtent transferred = UpdateExtent.of(update.message());
+    return looks.lookAtAll(questions, arrived, transferred::take) && transferred.records() > MOST;
   }
 
   /**
@@ -81,9 +67,10 @@ final class LargeChanges {
   boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
     int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
     int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
+    Questions questions = looks.questions(updates.getFirst().zone(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
-      Optional<byte[]> answer = looks.allAt(updates.getFirst().zone(), name);
+      Optional<byte[]> answer = questions.allAt(name);
       if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
         return false;
       }

@@ -82,17 +82,8 @@ final class LargeRrsets {
     if (copies.rrsets().isEmpty() || !hasRights.test(writer.key, zone)) {
       return false;
     }
-    Set<Rrset> hidden = ask(zone, copies);
-    AtomicLong transferred = new AtomicLong();
-    if (!hidden.isEmpty() && zones.soa(zone).isPresent()) {
-      zones.transfer(
-          zone,
-          message -> {
-            copies.takeTransferred(hidden, message);
-            transferred.addAndGet(message.length);
-          });
-    }
-    return copies.octets().now() > 0 || transferred.get() > SMALL_ZONE;
+    long transferred = transfer(zone, ask(zone, copies), copies);
+    return copies.octets().now() > 0 || transferred > SMALL_ZONE;
   }
 
   private static boolean isDrawn(byte[] update) {
@@ -102,13 +93,33 @@ final class LargeRrsets {
   /** Returns those of which named does not tell. */
   private Set<Rrset> ask(Name zone, RrsetCopies copies) throws IOException, InterruptedException {
     Set<Rrset> hidden = new TreeSet<>();
+    Set<Rrset> unasked = new TreeSet<>();
+    Questions questions = new Questions(zones, zone, copies.rrsets().size());
     for (Rrset rrset : copies.rrsets()) {
-      Optional<byte[]> answer = zones.at(zone, rrset.owner(), rrset.type());
-      if (answer.isEmpty() || !copies.take(rrset, answer.get())) {
+      Optional<byte[]> answer = questions.at(rrset.owner(), rrset.type());
+      if (answer.isEmpty() && questions.areTooDear()) {
+        unasked.add(rrset);
+      } else if (answer.isEmpty() || !copies.take(rrset, answer.get())) {
         hidden.add(rrset);
       }
     }
+    transfer(zone, unasked, copies);
     return hidden;
+  }
+
+  /** Looks these up in all of the zone, and returns how many octets that took. */
+  private long transfer(Name zone, Set<Rrset> rrsets, RrsetCopies copies)
+      throws IOException, InterruptedException {
+    AtomicLong transferred = new AtomicLong();
+    if (!rrsets.isEmpty() && zones.soa(zone).isPresent()) {
+      zones.transfer(
+          zone,
+          message -> {
+            copies.takeTransferred(rrsets, message);
+            transferred.addAndGet(message.length);
+          });
+    }
+    return transferred.get();
   }
 
   private synchronized boolean isCounted(Writer writer, long nanos) {

@@ -24,6 +24,9 @@ public interface NamedZones {
    */
   Optional<byte[]> at(Name zone, Name owner, int type) throws IOException, InterruptedException;
 
+  /** How large the zone is, roughly, in octets. */
+  long octets(Name zone);
+
   /**
    * Hands over all that a zone has, in the messages of an AXFR.
    *

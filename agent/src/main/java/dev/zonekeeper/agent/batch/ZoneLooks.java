@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Type;
 
 /**
  * Looks at what names have. For those of which {@code named} does not tell otherwise it looks at
@@ -44,18 +43,43 @@ final class ZoneLooks {
     this.zones = zones;
   }
 
+  /** For so many. */
+  Questions questions(Name zone, int count) {
+    return new Questions(zones, zone, count);
+  }
+
+  /**
+   * Hands over all that these names have in the zone, and maybe more.
+   *
+   * @throws IOException as {@link #lookAtAll}
+   */
+  void lookAt(Name zone, Collection<Name> names, long arrived, Consumer<byte[]> onMessage)
+      throws IOException, InterruptedException {
+    Questions questions = questions(zone, names.size());
+    if (!questions.allAt(names, onMessage)) {
+      lookAtAll(questions, arrived, onMessage);
+    }
+  }
+
   /**
    * Hands over the messages of a full transfer.
    *
+   * @param inVain those that have not told enough
    * @param arrived when the update came that needs it, by {@link System#nanoTime}
+   * @return false: named does not serve the zone, and so has the answer to its updates
    * @throws IOException also if it is too soon after that for another update
    */
-  void lookAtAll(Name zone, long arrived, Consumer<byte[]> onMessage)
+  boolean lookAtAll(Questions inVain, long arrived, Consumer<byte[]> onMessage)
       throws IOException, InterruptedException {
+    Name zone = inVain.zone();
     Optional<ZoneSerial> serial = serial(zone);
+    if (serial.isEmpty()) {
+      return false;
+    }
     long begun = System.nanoTime();
     Look last = looks.get(zone);
-    if (last != null && last.ended - arrived < 0 && last.restsUntil - begun > 0) {
+    boolean rests = last != null && last.ended - arrived < 0 && last.restsUntil - begun > 0;
+    if (rests && !inVain.areTooDear()) {
       throw new IOException("all of zone " + zone + " was looked at a moment ago");
     }
     Look look = new Look();
@@ -64,38 +88,12 @@ final class ZoneLooks {
       zones.transfer(zone, onMessage.andThen(fullest::take));
       look.serial = serial;
       look.ofAName = fullest.records();
+      return true;
     } finally {
       look.ended = System.nanoTime();
       look.restsUntil = look.ended + REST * (look.ended - begun);
       looks.put(zone, look);
     }
-  }
-
-  /** Hands over all that these names have in the zone, and maybe more. */
-  void lookAt(Name zone, Collection<Name> names, long arrived, Consumer<byte[]> onMessage)
-      throws IOException, InterruptedException {
-    for (Name name : names) {
-      Optional<byte[]> answer = allAt(zone, name);
-      if (answer.isEmpty()) {
-        if (isServed(zone)) {
-          lookAtAll(zone, arrived, onMessage);
-        }
-        return;
-      }
-      onMessage.accept(answer.get());
-    }
-  }
-
-  /** All that a name has in the zone; empty if named does not tell that by itself. */
-  Optional<byte[]> allAt(Name zone, Name owner) throws IOException, InterruptedException {
-    return zones
-        .at(zone, owner, Type.ANY)
-        .filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
-  }
-
-  /** If not, named has the answer to its updates. */
-  boolean isServed(Name zone) throws IOException, InterruptedException {
-    return serial(zone).isPresent();
   }
 
   /** It goes to named. */

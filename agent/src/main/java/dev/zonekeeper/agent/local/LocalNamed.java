@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -121,6 +122,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     byte[] answer = udp.exchange(query.toWire(), ANSWER_LIMIT);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
     return Optional.of(isWhole ? answer : pool.exchange(query.toWire(), ANSWER_LIMIT));
+  }
+
+  @Override
+  public long octets(Name zone) {
+    return files.size(Set.of(zone));
   }
 
   @Override

@@ -25,6 +25,8 @@ final class Soa implements NamedZones {
   private boolean isGone;
   private boolean isHidden;
   private int transfers;
+  private int questions;
+  private long octets;
 
   static SOARecord of(String primary, long serial) {
     Name server = Updates.name(primary);
@@ -66,12 +68,14 @@ final class Soa implements NamedZones {
 
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type) {
+    questions++;
     if (isHidden) {
       return Optional.empty();
     }
     Message answer = new Message();
     answer.getHeader().setFlag(Flags.AA);
     content.stream()
+        .map(record -> record.getName().isWild() ? record.withName(owner) : record)
         .filter(record -> record.getName().equals(owner))
         .forEach(record -> answer.addRecord(record, Section.ANSWER));
     return Optional.of(answer.toWire(65_535));
@@ -90,6 +94,20 @@ final class Soa implements NamedZones {
           .forEach(record -> answer.addRecord(record, Section.ANSWER));
       onMessage.accept(answer.toWire(65_535));
     }
+  }
+
+  @Override
+  public long octets(Name zone) {
+    return octets;
+  }
+
+  /** Whatever it has, it says that it is so large. */
+  void hasOctets(long size) {
+    octets = size;
+  }
+
+  int questions() {
+    return questions;
   }
 
   int transfers() {

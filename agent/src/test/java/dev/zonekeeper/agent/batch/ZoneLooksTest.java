@@ -19,7 +19,7 @@ class ZoneLooksTest {
         Stream.concat(
                 Updates.ofTypes("a", 65_001, 7).stream(), Updates.ofTypes("b", 65_001, 2).stream())
             .toList());
-    looks.lookAtAll(ofTwoNames.zone(), System.nanoTime(), _ -> {});
+    looks.lookAtAll(looks.questions(ofTwoNames.zone(), 0), System.nanoTime(), _ -> {});
   }
 
   @Test

@@ -1,0 +1,75 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.UpdateExtent;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+/**
+ * Some questions to {@code named} about one zone, asked only while that is cheaper than a transfer
+ * of the zone. An update may have thousands of names, a wildcard may give each an answer of 64 KiB,
+ * and the zone's other updates wait meanwhile.
+ */
+final class Questions {
+  /** So many octets are transferred in the time of one question. */
+  private static final int OF_ONE = 1024;
+
+  /** However small the zone is. */
+  private static final int CHEAP = 256 * OF_ONE;
+
+  private final NamedZones zones;
+  private final Name zone;
+
+  /** In octets: all questions, and the answers so far. */
+  private long cost;
+
+  /**
+   * @param count how many are going to be asked
+   */
+  Questions(NamedZones zones, Name zone, int count) {
+    this.zones = zones;
+    this.zone = zone;
+    this.cost = (long) count * OF_ONE;
+  }
+
+  Name zone() {
+    return zone;
+  }
+
+  /** Whether a transfer is the cheaper way. No more are asked then. */
+  boolean areTooDear() {
+    return cost > CHEAP && cost > zones.octets(zone);
+  }
+
+  /** As {@link NamedZones#at}; also empty if they are too dear. */
+  Optional<byte[]> at(Name owner, int type) throws IOException, InterruptedException {
+    Optional<byte[]> answer = areTooDear() ? Optional.empty() : zones.at(zone, owner, type);
+    answer.ifPresent(octets -> cost += octets.length);
+    return answer;
+  }
+
+  /** All that a name has; empty if that is not told. */
+  Optional<byte[]> allAt(Name owner) throws IOException, InterruptedException {
+    return at(owner, Type.ANY).filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
+  }
+
+  /**
+   * Hands over all that these names have.
+   *
+   * @return false: of one that is not told, and the rest were not asked for
+   */
+  boolean allAt(Collection<Name> names, Consumer<byte[]> onAnswer)
+      throws IOException, InterruptedException {
+    for (Name name : names) {
+      Optional<byte[]> answer = allAt(name);
+      if (answer.isEmpty()) {
+        return false;
+      }
+      onAnswer.accept(answer.get());
+    }
+    return true;
+  }
+}

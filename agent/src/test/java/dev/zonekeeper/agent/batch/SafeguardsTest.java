@@ -1,0 +1,95 @@
+package dev.zonekeeper.agent.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.dns.Replies;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Update;
+
+/** What it takes to check an update of many names. */
+class SafeguardsTest {
+  private static final int UNUSUAL = 65_001;
+
+  private final Soa zone = new Soa();
+  private final Safeguards safeguards =
+      new Safeguards(
+          zone, (_, _) -> true, new Replies(() -> Updates.RING, Clock.systemUTC()), _ -> {});
+
+  @Test
+  void a_small_zone_is_transferred_instead_as_often_as_it_takes() throws Exception {
+    for (int i = 0; i < 10; i++) {
+      assertThat(isRefused(adding(2_000))).isFalse();
+    }
+
+    assertThat(zone.questions()).isZero();
+  }
+
+  @Test
+  void a_large_zone_is_not() throws Exception {
+    zone.hasOctets(10 << 20);
+
+    assertThat(isRefused(adding(2_000))).isFalse();
+
+    assertThat(zone.transfers()).isZero();
+  }
+
+  @Test
+  void long_answers_of_a_wildcard_end_the_questions() throws Exception {
+    List<String> text = Collections.nCopies(240, "x".repeat(250));
+    zone.has(List.of(new TXTRecord(Updates.name("*"), DClass.IN, 60, text)));
+
+    assertThat(isRefused(adding(200))).isFalse();
+
+    assertThat(zone.questions()).isLessThan(10);
+  }
+
+  @Test
+  void too_many_types_are_found_in_the_transfer() throws Exception {
+    zone.has(Updates.ofTypes("n1999", UNUSUAL + 1, 75));
+
+    assertThat(isRefused(adding(2_000))).isTrue();
+  }
+
+  @Test
+  void so_are_too_many_records() throws Exception {
+    zone.has(
+        IntStream.range(0, 2_000)
+            .boxed()
+            .flatMap(i -> Updates.ofTypes("n" + i, UNUSUAL, 6).stream())
+            .toList());
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 2_000).forEach(i -> update.delete(Updates.name("n" + i)));
+
+    assertThat(isRefused(update)).isTrue();
+  }
+
+  @Test
+  void and_too_many_copies_of_a_large_rrset() throws Exception {
+    List<String> text = Collections.nCopies(240, "x".repeat(250));
+    zone.has(List.of(new TXTRecord(Updates.name("large"), DClass.IN, 60, text)));
+    Update update = adding(500);
+    TXTRecord absent = new TXTRecord(Updates.name("large"), DClass.IN, 60, "t");
+    Collections.nCopies(1_500, absent).forEach(update::delete);
+
+    assertThat(isRefused(update)).isTrue();
+  }
+
+  private static Update adding(int names) {
+    Update update = new Update(NamedFixture.ZONE);
+    for (int i = 0; i < names; i++) {
+      Updates.ofTypes("n" + i, UNUSUAL, 1).forEach(update::add);
+    }
+    return update;
+  }
+
+  private boolean isRefused(Update update) throws Exception {
+    return safeguards.refusal(Updates.read(Updates.signed(update))).isPresent();
+  }
+}
