@@ -1,5 +1,6 @@
 package dev.zonekeeper.dns;
 
+import java.io.IOException;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class SoaUpdate {
 
   /**
    * Whether an UPDATE can be read so far that its SOA record can get a serial of ours, and nothing
-   * else changes by that. Not if it adds a second, or has an owner that points into the serial.
+   * else changes by that. Not if it adds a second, or has a name that points into the serial.
    *
    * @param message that {@link Peek} found readable
    */
@@ -82,7 +83,7 @@ public final class SoaUpdate {
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       if (isOf(cursor, content.get().zone())
-          && (!hasWholeData(cursor, message) || isInAnOwner(message, cursor.end() - NUMBERS))) {
+          && (!hasWholeData(cursor, message) || isSerialInAName(cursor, message))) {
         return false;
       }
       if (isAdded(cursor) && ++added > 1) {
@@ -93,15 +94,30 @@ public final class SoaUpdate {
   }
 
   /** Neither of these octets is the length of a label, and a label cannot be both. */
-  private static boolean isInAnOwner(byte[] message, int serialAt) {
+  private static boolean isSerialInAName(RecordCursor soa, byte[] message) {
     byte[] other = message.clone();
     for (long serial : new long[] {0x4040_4040L, 0x8080_8080L}) {
-      Wire.putU32(other, serialAt, serial);
-      if (!Arrays.equals(UpdatedNames.digests(other), UpdatedNames.digests(message))) {
-        return true;
+      Wire.putU32(other, soa.end() - NUMBERS, serial);
+      RecordCursor before = new RecordCursor(message);
+      RecordCursor after = new RecordCursor(other);
+      while (before.next() && after.next()) {
+        if (before.start() > soa.start()
+            && !(Arrays.equals(before.ownerOctets(), after.ownerOctets())
+                && Arrays.equals(data(message, before), data(other, after)))) {
+          return true;
+        }
       }
     }
     return false;
+  }
+
+  /** With its names written out; no octets if they cannot be read. */
+  private static byte[] data(byte[] message, RecordCursor record) {
+    try {
+      return ZoneRecords.data(message, record);
+    } catch (IOException e) {
+      return new byte[0];
+    }
   }
 
   /**

@@ -51,11 +51,12 @@ record TsigRr(
 
   /**
    * Whether it has neither a TTL nor an error, as that of a request must (RFC 8945 section 4.2).
-   * {@code named} takes the one for good and gives the other no proper answer.
+   * {@code named} takes the one for good and gives the other no proper answer. Not if it cannot be
+   * read: {@code named} might, and take for signed what nobody here has checked.
    */
   static boolean isOfARequest(byte[] message, RecordCursor record) {
     TsigRr tsig = read(message, record);
-    return record.ttl() == 0 && (tsig == null || tsig.error == 0);
+    return record.ttl() == 0 && tsig != null && tsig.error == 0;
   }
 
   private static TsigRr read(byte[] message, RecordCursor cursor) {

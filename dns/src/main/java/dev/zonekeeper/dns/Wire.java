@@ -18,7 +18,7 @@ final class Wire {
   private static final int MAX_NAME = 255;
 
   /** A name has at most 127 labels, so more jumps than that lead nowhere honest. */
-  private static final int MAX_JUMPS = 127;
+  static final int MAX_JUMPS = 127;
 
   private Wire() {}
 

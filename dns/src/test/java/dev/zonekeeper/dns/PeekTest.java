@@ -242,25 +242,36 @@ class PeekTest {
     assertThat(Peek.of(signed)).isInstanceOf(Peek.Malformed.class);
   }
 
+  /** BIND reads it, and nobody would have checked it. */
   @Test
-  void an_update_whose_name_server_is_behind_too_many_pointers_is_malformed() {
-    assertThat(Peek.of(addingServerBehind(100))).isInstanceOf(Peek.Readable.class);
-    assertThat(Peek.of(addingServerBehind(200))).isInstanceOf(Peek.Malformed.class);
+  void an_update_whose_name_server_is_in_the_header_is_malformed() {
+    assertThat(Peek.of(addingServerAt(12))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(addingServerAt(4))).isInstanceOf(Peek.Malformed.class);
   }
 
-  private static byte[] addingServerBehind(int pointers) {
-    ByteSink sink = new ByteSink(1_000).bytes(query());
-    sink.u16(0xC000 | 12).u16(Type.NULL).u16(DClass.IN).u32(0).u16(2 * pointers);
-    int last = 12;
-    for (int i = 0; i < pointers; i++) {
-      int here = sink.size();
-      sink.u16(0xC000 | last);
-      last = here;
-    }
-    sink.u16(0xC000 | 12).u16(Type.NS).u16(DClass.IN).u32(0).u16(2).u16(0xC000 | last);
+  @Test
+  void so_is_one_whose_algorithm_is() {
+    assertThat(Peek.of(signedByAlgorithmAt(12))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(signedByAlgorithmAt(4))).isInstanceOf(Peek.Malformed.class);
+  }
+
+  private static byte[] addingServerAt(int name) {
+    ByteSink sink = new ByteSink(100).bytes(query());
+    sink.u16(0xC000 | 12).u16(Type.NS).u16(DClass.IN).u32(0).u16(2).u16(0xC000 | name);
+    return update(sink, Wire.AUTHORITY_AT);
+  }
+
+  private static byte[] signedByAlgorithmAt(int name) {
+    ByteSink sink = new ByteSink(100).bytes(query());
+    sink.u16(0xC000 | 12).u16(Type.TSIG).u16(DClass.ANY).u32(0).u16(18).u16(0xC000 | name);
+    return update(sink.bytes(new byte[16]), Wire.ADDITIONAL_AT);
+  }
+
+  /** With one record, in the section that is counted there. */
+  private static byte[] update(ByteSink sink, int countAt) {
     byte[] update = sink.toBytes();
     update[2] = Opcode.UPDATE << 3;
-    update[9] = 2;
+    Wire.putU16(update, countAt, 1);
     return update;
   }
 

@@ -73,6 +73,18 @@ class SoaUpdateTest {
   }
 
   @Test
+  void or_of_a_name_server() {
+    int serial = update.length - 20;
+    ByteSink sink = new ByteSink(update.length + 14).bytes(update);
+    sink.u16(0xC000 | 12).u16(Type.NS).u16(DClass.IN).u32(60).u16(2).u16(0xC000 | serial);
+    byte[] more = sink.toBytes();
+    Wire.putU16(more, Wire.AUTHORITY_AT, 2);
+
+    assertThat(Peek.of(more)).isInstanceOf(Peek.Readable.class);
+    assertThat(SoaUpdate.isPossible(more)).isFalse();
+  }
+
+  @Test
   void an_expire_of_less_than_a_day_is_too_soon() {
     int expire = update.length - 8;
     Wire.putU32(update, expire, 86_400);

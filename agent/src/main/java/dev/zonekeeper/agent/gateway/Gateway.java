@@ -6,6 +6,7 @@ import dev.zonekeeper.agent.log.FailureLog;
 import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Peek;
+import dev.zonekeeper.dns.PointerChains;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.SoaUpdate;
@@ -169,17 +170,17 @@ public final class Gateway {
       case Peek.Readable readable when readable.response() -> counters.message(Kind.RESPONSE);
       case Peek.Malformed malformed when !serves(malformed.opcode()) ->
           notImplemented(message, exchange);
-      case Peek.Malformed _ -> {
-        counters.message(Kind.MALFORMED);
-        refuse(
-            message,
-            exchange,
-            Rcode.FORMERR,
-            ExtendedError.OTHER,
-            "the message does not parse, or has a TTL above 2147483647");
-      }
+      case Peek.Malformed _ ->
+          malformed(message, exchange, "the message does not parse, or has a TTL above 2147483647");
+      case Peek.Readable _ when PointerChains.areTooLong(message) ->
+          malformed(message, exchange, "more than 127 compression pointers lead to each other");
       case Peek.Readable readable -> handle(message, readable, exchange, origin);
     }
+  }
+
+  private void malformed(byte[] message, Exchange exchange, String why) throws IOException {
+    counters.message(Kind.MALFORMED);
+    refuse(message, exchange, Rcode.FORMERR, ExtendedError.OTHER, why);
   }
 
   private void handle(byte[] message, Peek.Readable readable, Exchange exchange, Origin origin)

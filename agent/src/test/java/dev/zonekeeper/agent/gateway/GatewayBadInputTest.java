@@ -9,6 +9,7 @@ import static dev.zonekeeper.agent.gateway.Wire.withEdns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.dns.net.ServerEvent;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +45,33 @@ class GatewayBadInputTest {
     assertThat(rcode(answer)).isEqualTo(Rcode.FORMERR);
     assertThat(leader.named.received()).isEmpty();
     assertThat(leader.count("zonekeeper_gateway_messages", "kind", "malformed")).isEqualTo(1);
+  }
+
+  /** named would follow them from the data of any record, thousands of times in one message. */
+  @ParameterizedTest
+  @CsvSource({"127, 0, 0", "128, 0, 1", "8000, 0, 1", "127, 3, 0", "128, 3, 1"})
+  void morePointersInARowThanANameNeedsAreFormerr(int pointers, int label, int rcode)
+      throws Exception {
+    Member leader = scene.leader(patient());
+    ByteBuffer update = ByteBuffer.allocate(17_000).put(Wire.update(7).toWire());
+    update.putShort(10, (short) 1).put((byte) 0).putShort((short) Type.NULL).putShort((short) 1);
+    update.putInt(0).putShort((short) 0);
+    int data = update.position();
+    int last = 12;
+    for (int i = 0; i < pointers; i++) {
+      int here = update.position();
+      if (label > 0) {
+        update.put((byte) label).put(new byte[label]);
+      }
+      update.putShort((short) (0xC000 | last));
+      last = here;
+    }
+    update.putShort(data - 2, (short) (update.position() - data));
+
+    byte[] answer = scene.tcp(leader).ask(Arrays.copyOf(update.array(), update.position()));
+
+    assertThat(rcode(answer)).isEqualTo(rcode);
+    assertThat(leader.named.received().isEmpty()).isEqualTo(rcode == Rcode.FORMERR);
   }
 
   /** RFC 8945 section 4.2. named would take the first for good, and say NOERROR to the second. */
