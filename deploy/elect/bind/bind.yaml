@@ -107,19 +107,20 @@ data:
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
     . /etc/cold/zones
     new=new-$ZONEKEEPER_TERM
-    if ! timeout --foreground -s KILL 20 mkdir -p "$volume/$new"; then
+    if ! made=$(timeout --foreground -s KILL 20 mkdir -pv "$volume/$new"); then
       echo "the volume hangs or cannot be written here; another replica will try" >&2
       exit 1
     fi
     cd $volume
-    rm -rf "$new"
-    mkdir -p "$new/old"
     look # after a change, so that no cache answers
-    if [ "$ZONEKEEPER_TERM" -le "${last:-0}" ]; then
-      echo "this is term $ZONEKEEPER_TERM, and the volume is that of term $last. If the Lease was made anew, each try counts one up." \
-        "To skip them: kubectl patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": $last}}'" >&2
+    # Copies that were begun count, too: who stood still in one may yet finish it.
+    begun=$(sed -En 's/^(new|term)-([0-9]+)$/\2/p' <<<"$all" | sort -n | tail -n 1)
+    if [ -z "$made" ] || [ "$ZONEKEEPER_TERM" -lt "$begun" ] || [ "$ZONEKEEPER_TERM" = "$last" ]; then
+      echo "this is term $ZONEKEEPER_TERM, and the volume has seen term $begun. If the Lease was made anew, each try counts one up." \
+        "To skip them: kubectl patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": $begun}}'" >&2
       exit 1
     fi
+    mkdir "$new/old"
     for old in $(grep -Ex '(new|term)-[0-9]+' <<<"$all"); do
       if [[ $old = new-* ]]; then needed=$ZONEKEEPER_TERM; else needed=$last; fi
       if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old" || mv -T "$old" "left-$ZONEKEEPER_TERM-$old"; fi

@@ -68,13 +68,28 @@ final class ColdStandbyTest {
     assertThat(volume.toFile().list()).containsExactlyInAnyOrder("term-2", "term-3");
   }
 
-  @Test
-  void an_older_term_is_refused() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {9, 10})
+  void a_term_that_is_not_the_latest_is_refused(int term) throws IOException {
     new Leader(10).serving().close();
 
-    try (Leader late = new Leader(9)) {
+    try (Leader late = new Leader(term)) {
       late.awaitLine("patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": 10}}'");
     }
+  }
+
+  /** After a Lease was made anew. Finished later, it would pass for the newest. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void so_is_one_that_is_not_after_a_copy_that_was_begun(int term) throws IOException {
+    new Leader(1).serving().close();
+    Path begun = Files.createFile(Files.createDirectory(volume.resolve("new-3")).resolve("part"));
+
+    try (Leader early = new Leader(term)) {
+      early.awaitLine("{\"leaseTransitions\": 3}}'");
+    }
+
+    assertThat(begun).exists();
   }
 
   @Test
@@ -265,7 +280,7 @@ final class ColdStandbyTest {
     private final Daemon start;
 
     Leader(int term) throws IOException {
-      Path etc = folder.resolve("etc-" + term);
+      Path etc = Files.createTempDirectory(folder, "term").resolve("etc");
       mount(etc, etc, address.getPort());
       start =
           Daemon.start(
