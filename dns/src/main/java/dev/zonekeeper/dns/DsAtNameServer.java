@@ -57,6 +57,11 @@ public final class DsAtNameServer {
     }
   }
 
+  /** Whether the updates add a DS record or such a name server. */
+  public boolean isConcerned() {
+    return addsDs || !servers.isEmpty();
+  }
+
   /** Whether an update adds a DS record. */
   public boolean isDsAdded() {
     return addsDs;

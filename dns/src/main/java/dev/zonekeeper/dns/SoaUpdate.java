@@ -8,6 +8,7 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /**
  * A client's update that gives the zone another SOA record, with a serial that is ours and not the
@@ -209,6 +210,39 @@ public final class SoaUpdate {
   /** The zone's SOA record after it. */
   public SOARecord record() {
     return record;
+  }
+
+  /**
+   * A message of the client's key that sets the record and nothing else, if the zone still has the
+   * present one (RFC 2136 section 2.4.2).
+   *
+   * @param serial the new one, an unsigned 32-bit number
+   */
+  public byte[] inPlaceOf(SOARecord present, long serial, Clock clock) {
+    Update again = new Update(update.zone());
+    again.present(with(present, 0, present.getSerial()));
+    again.add(with(record, record.getTTL(), serial));
+    return TsigChain.ofRequest(update.key(), clock).sign(again.toWire());
+  }
+
+  /**
+   * The same record with these.
+   *
+   * @param ttl in seconds
+   * @param serial an unsigned 32-bit number
+   */
+  public static SOARecord with(SOARecord soa, long ttl, long serial) {
+    return new SOARecord(
+        soa.getName(),
+        DClass.IN,
+        ttl,
+        soa.getHost(),
+        soa.getAdmin(),
+        serial,
+        soa.getRefresh(),
+        soa.getRetry(),
+        soa.getExpire(),
+        soa.getMinimum());
   }
 
   /** The message for named. */

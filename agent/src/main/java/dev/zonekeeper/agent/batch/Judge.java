@@ -64,9 +64,14 @@ final class Judge {
    */
   Optional<Verdict> of(List<ClientUpdate> updates, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    return updates.size() == 1
-        ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
-        : together(updates, timeout);
+    try {
+      return updates.size() == 1
+          ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
+          : together(updates, timeout);
+    } catch (OutcomeUnknownException e) {
+      safeguards.areInDoubt(updates);
+      throw e;
+    }
   }
 
   /** The message as it is, but for a serial of the zone; named's answer as it is. */
@@ -76,18 +81,12 @@ final class Judge {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    byte[] answer;
-    try {
-      answer =
-          update.setsSoa()
-              ? soaUpdates.exchange(update, timeout)
-              : named.exchange(update.message(), timeout);
-    } catch (OutcomeUnknownException e) {
-      safeguards.mayBeApplied(update);
-      throw e;
-    }
+    byte[] answer =
+        update.setsSoa()
+            ? soaUpdates.exchange(update, timeout)
+            : named.exchange(update.message(), timeout);
     if (JoinedUpdate.isApplied(answer)) {
-      safeguards.mayBeApplied(update);
+      safeguards.isApplied(update);
       refusals.taken(update);
     } else {
       refusals.refused(update);

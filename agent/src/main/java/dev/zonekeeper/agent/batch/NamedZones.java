@@ -12,13 +12,6 @@ public interface NamedZones {
   Optional<SOARecord> soa(Name zone) throws IOException, InterruptedException;
 
   /**
-   * Puts another in its place, if that has a later serial (RFC 1982) than the present one.
-   *
-   * @throws IOException it may have been put there or not
-   */
-  void replaceSoa(SOARecord record, long serial) throws IOException, InterruptedException;
-
-  /**
    * The answer to the question for the records of a name and type in a zone; empty if another zone,
    * further down, would answer that.
    */

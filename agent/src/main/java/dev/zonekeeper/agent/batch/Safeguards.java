@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
@@ -9,7 +10,9 @@ import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
@@ -55,6 +58,7 @@ final class Safeguards {
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
   private final RareTypes rareTypes = new RareTypes();
+  private final Map<Name, Long> doubtEnds = new ConcurrentHashMap<>();
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
@@ -115,8 +119,21 @@ final class Safeguards {
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
   }
 
-  /** It went to named alone, which has not refused it. */
-  void mayBeApplied(ClientUpdate update) {
+  /**
+   * They went to named as one, which has not answered: it may apply them after later ones were
+   * checked.
+   */
+  void areInDoubt(List<ClientUpdate> updates) {
+    updates.forEach(this::isApplied);
+    if (added(updates).isConcerned()) {
+      long now = System.nanoTime();
+      doubtEnds.values().removeIf(end -> end - now < 0);
+      doubtEnds.put(updates.getFirst().zone(), now + Commits.DOUBT.toNanos());
+    }
+  }
+
+  /** named has taken it. */
+  void isApplied(ClientUpdate update) {
     if (TypesAtNames.mayBeTooMany(update.message())) {
       rareTypes.count(update.zone(), TypesAtNames.addedBy(update.message()).all());
     }
@@ -151,14 +168,21 @@ final class Safeguards {
     return types.areTooMany();
   }
 
+  private static DsAtNameServer added(List<ClientUpdate> updates) {
+    DsAtNameServer ds = new DsAtNameServer(updates.getFirst().zone());
+    updates.forEach(update -> ds.takeAdded(update.message()));
+    return ds;
+  }
+
   private boolean givesDsToNameServer(List<ClientUpdate> updates, long arrived)
       throws IOException, InterruptedException {
     ClientUpdate first = updates.getFirst();
-    DsAtNameServer ds = new DsAtNameServer(first.zone());
-    updates.forEach(update -> ds.takeAdded(update.message()));
-    if ((ds.servers().isEmpty() && !ds.isDsAdded())
-        || !hasRights.test(first.key().name(), first.zone())) {
+    DsAtNameServer ds = added(updates);
+    if (!ds.isConcerned() || !hasRights.test(first.key().name(), first.zone())) {
       return false;
+    }
+    if (arrived - doubtEnds.getOrDefault(first.zone(), arrived) < 0) {
+      throw new IOException("named may yet apply another change of DS or NS records");
     }
     looks.lookAt(first.zone(), List.copyOf(ds.servers()), arrived, ds::take);
     if (ds.isDsAdded()) {

@@ -18,7 +18,7 @@ import org.xbill.DNS.SOARecord;
  * it, and {@code named} gets the next of ours instead.
  */
 final class SoaUpdates {
-  /** The serial is raised meanwhile when another epoch begins, which is hardly ever. */
+  /** Each is in vain only if another change has come between. */
   private static final int TRIES = 5;
 
   private final Exchanger named;
@@ -47,7 +47,7 @@ final class SoaUpdates {
     try {
       byte[] toClient = ours.answer(answer); // first: it has to be named's, for the client's key
       if (JoinedUpdate.isApplied(answer)) {
-        seeToIt(ours.record(), new ZoneSerial(serial));
+        seeToIt(ours, timeout);
       }
       return toClient;
     } catch (IOException e) {
@@ -56,17 +56,24 @@ final class SoaUpdates {
   }
 
   /**
-   * named passes over a record whose serial is not later than its own, and says nothing of it. So
-   * it does if the key's rule allows no more, and then the serial has not gone by.
+   * named passes over a record whose serial is not later than its own, and says nothing of it; and
+   * the serial goes on with a new epoch, with signatures, and with an update that was given up. It
+   * does the same if the key's rule allows no more: so it is the client's key that tries again.
    */
-  private void seeToIt(SOARecord wanted, ZoneSerial sent) throws IOException, InterruptedException {
+  private void seeToIt(SoaUpdate update, Duration timeout)
+      throws IOException, InterruptedException {
+    SOARecord wanted = update.record();
+    ZoneSerial sent = new ZoneSerial(wanted.getSerial());
     for (int i = 0; i < TRIES; i++) {
       SOARecord now =
           zones.soa(wanted.getName()).orElseThrow(() -> new IOException("the zone is gone"));
-      if (SoaUpdate.sayTheSame(now, wanted) || !new ZoneSerial(now.getSerial()).isAfter(sent)) {
+      if (SoaUpdate.sayTheSame(now, wanted) || sent.isAfter(new ZoneSerial(now.getSerial()))) {
         return;
       }
-      zones.replaceSoa(wanted, next(now));
+      byte[] again = update.inPlaceOf(now, next(now), clock);
+      if (JoinedUpdate.isApplied(named.exchange(again, timeout))) {
+        return;
+      }
     }
     throw new IOException("the SOA record of " + wanted.getName() + " is not what was asked for");
   }

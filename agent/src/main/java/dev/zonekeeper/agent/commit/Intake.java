@@ -14,9 +14,6 @@ import org.xbill.DNS.Name;
  */
 final class Intake {
 
-  /** So long after it was given up named may still apply an update. */
-  private static final Duration DOUBT = Duration.ofSeconds(30);
-
   /**
    * With all others that wait for one zone they are fewer than the messages that the server
    * handles: it has room for other zones.
@@ -204,7 +201,7 @@ final class Intake {
       term.locked(() -> {
         update.answer();
         if (!isAnswered) {
-          doubtEnds = System.nanoTime() + DOUBT.toNanos();
+          doubtEnds = System.nanoTime() + Commits.DOUBT.toNanos();
         }
         if (updates.areAllAnswered() && showsNothingNew()) {
           touched.clear(); // the names of updates that failed are in it yet

@@ -31,7 +31,8 @@ public final class AtLimit {
     LARGE_UPDATES("has the most records in large updates under way, and more are turned away"),
     OCTETS("has the most octets of messages under way, and more are turned away"),
     GROWTH("takes much of the memory or the disk, and may take no more"),
-    CHANGES("an update was refused that would take too much of named's time or memory"),
+    CHANGES(
+        "an update was refused that would take too much of named's time or memory, or leave a zone that it cannot load"),
     TRANSFERS("has the most zone transfers, and more are turned away"),
     SLOW_TRANSFERS("a zone transfer that was read slowly was ended, for others waited");
 

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
 import org.xbill.DNS.Name;
@@ -9,6 +10,9 @@ import org.xbill.DNS.Name;
  * holds it durably.
  */
 public interface Commits {
+
+  /** So long after it was given up named may still apply an update. */
+  Duration DOUBT = Duration.ofSeconds(30);
 
   /**
    * An UPDATE, of one client or several, on its way through named and its commit. Closed when it is

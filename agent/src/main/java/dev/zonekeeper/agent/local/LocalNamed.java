@@ -1,5 +1,7 @@
 package dev.zonekeeper.agent.local;
 
+import static dev.zonekeeper.dns.SoaUpdate.with;
+
 import dev.zonekeeper.agent.batch.NamedZones;
 import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
@@ -216,7 +218,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
       throws IOException, InterruptedException {
     SOARecord before = now;
     for (int i = 0; i < RAISE_TRIES; i++) {
-      int rcode = putSoa(before, serial, Optional.of(before));
+      int rcode = putSoa(before, serial);
       if (rcode == Rcode.NOERROR) {
         return;
       }
@@ -228,38 +230,15 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     throw new IOException("the SOA record changes all the time");
   }
 
-  @Override
-  public void replaceSoa(SOARecord record, long serial) throws IOException, InterruptedException {
-    int rcode = putSoa(record, serial, Optional.empty());
-    if (rcode != Rcode.NOERROR) {
-      throw new IOException("named answers " + Rcode.string(rcode));
-    }
-  }
-
-  /** Puts a record there with that serial, if the present one is just what is expected. */
-  private int putSoa(SOARecord record, long serial, Optional<SOARecord> expected)
-      throws IOException, InterruptedException {
+  /** Gives the record that serial, if it is still the present one. */
+  private int putSoa(SOARecord record, long serial) throws IOException, InterruptedException {
     Message update = new Message();
     update.getHeader().setOpcode(Opcode.UPDATE);
     update.addRecord(Record.newRecord(record.getName(), Type.SOA, DClass.IN), Section.QUESTION);
-    expected.ifPresent(soa -> update.addRecord(with(soa, 0, soa.getSerial()), Section.PREREQ));
+    update.addRecord(with(record, 0, record.getSerial()), Section.PREREQ);
     update.addRecord(with(record, record.getTTL(), serial), Section.UPDATE);
     key().apply(update, null);
     return new Message(udp.exchange(update.toWire(), ANSWER_LIMIT)).getRcode();
-  }
-
-  private static SOARecord with(SOARecord record, long ttl, long serial) {
-    return new SOARecord(
-        record.getName(),
-        DClass.IN,
-        ttl,
-        record.getHost(),
-        record.getAdmin(),
-        serial,
-        record.getRefresh(),
-        record.getRetry(),
-        record.getExpire(),
-        record.getMinimum());
   }
 
   /** Whether the zone's SOA record, and with it the serial, has a signature (RFC 4034). */

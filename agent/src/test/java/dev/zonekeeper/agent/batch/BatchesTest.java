@@ -229,6 +229,27 @@ class BatchesTest {
     assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
+  /** named may apply the first after the second was checked. */
+  @Test
+  void no_ds_record_is_added_while_a_new_name_server_is_in_doubt() throws Exception {
+    Update server = new Update(NamedFixture.ZONE);
+    server.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
+    Update ds = new Update(NamedFixture.ZONE);
+    ds.add(Updates.name("ns"), Type.DS, 60, "1 8 2 " + "ab".repeat(32));
+    named =
+        (message, timeout) -> {
+          if (sent.size() == 1) {
+            throw new OutcomeUnknownException("named stands still");
+          }
+          return answer(message, Rcode.NOERROR);
+        };
+    assertThatThrownBy(() -> commit(Updates.signed(server)))
+        .isInstanceOf(OutcomeUnknownException.class);
+
+    assertThatThrownBy(() -> commit(Updates.signed(ds))).isInstanceOf(NotSentException.class);
+    assertThat(read(commit(Updates.adding("a"))).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
   private static byte[] addingOfType(int type) throws IOException {
     Update update = new Update(NamedFixture.ZONE);
     update.add(Updates.name("a"), type, 60, "\\# 1 00");
@@ -275,15 +296,28 @@ class BatchesTest {
   }
 
   /** named says nothing when it passes over an SOA record because of its serial. */
-  @Test
-  void a_serial_that_is_raised_meanwhile_does_not_undo_it() throws Exception {
+  @ParameterizedTest
+  @ValueSource(longs = {65_541, 131_072})
+  void a_serial_that_is_raised_meanwhile_does_not_undo_it(long serial) throws Exception {
     named =
         (message, timeout) -> {
-          soa.raiseTo(131_072);
+          soa.raiseTo(serial);
           return asNamed(message, timeout);
         };
     commit(Updates.settingSoa(Soa.of("ns2", 1)));
-    assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", 131_073));
+    assertThat(soa.soa(NamedFixture.ZONE)).contains(Soa.of("ns2", serial + 1));
+  }
+
+  @Test
+  void one_that_is_raised_again_and_again_gets_no_acknowledgement() {
+    named =
+        (message, timeout) -> {
+          soa.raiseTo(65_540 + sent.size());
+          return asNamed(message, timeout);
+        };
+
+    assertThatThrownBy(() -> commit(Updates.settingSoa(Soa.of("ns2", 1))))
+        .isInstanceOf(OutcomeUnknownException.class);
   }
 
   /** It would take named so long that other zones' updates wait. */
@@ -412,6 +446,11 @@ class BatchesTest {
   }
 
   private byte[] asNamed(byte[] message, Duration timeout) {
+    if (!soa.soa(NamedFixture.ZONE).stream()
+        .toList()
+        .containsAll(read(message).getSection(Section.PREREQ))) {
+      return answer(message, Rcode.NXRRSET);
+    }
     read(message).getSection(Section.UPDATE).stream()
         .map(SOARecord.class::cast)
         .forEach(soa::replaceSoa);

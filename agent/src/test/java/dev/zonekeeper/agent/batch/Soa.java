@@ -40,15 +40,10 @@ final class Soa implements NamedZones {
   }
 
   /** As named does: one that is not later is passed over. */
-  @Override
-  public void replaceSoa(SOARecord next, long serial) {
-    if (serial > record.getSerial()) {
-      record = of(next.getHost().getLabelString(0), serial);
-    }
-  }
-
   void replaceSoa(SOARecord next) {
-    replaceSoa(next, next.getSerial());
+    if (next.getSerial() > record.getSerial()) {
+      record = of(next.getHost().getLabelString(0), next.getSerial());
+    }
   }
 
   /** named does not serve the zone any more. */
