@@ -106,24 +106,24 @@ data:
     # Each leader works on a copy of its own, term-NUMBER, of the newest one. A node that was frozen may come back and
     # not know yet that it leads no more: whatever it writes then, in this script or in named, nobody reads.
     . /etc/cold/zones
-    new=new-$ZONEKEEPER_TERM
-    if ! made=$(timeout --foreground -s KILL 20 mkdir -pv "$volume/$new"); then
+    new=new-$ZONEKEEPER_TERM.$SRANDOM # a name that nobody makes again, even if the terms begin anew
+    if ! timeout --foreground -s KILL 20 mkdir -p "$volume/$new/old"; then
       echo "the volume hangs or cannot be written here; another replica will try" >&2
       exit 1
     fi
     cd $volume
     look # after a change, so that no cache answers
     # Copies that were begun count, too: who stood still in one may yet finish it.
-    begun=$(sed -En 's/^(new|term)-([0-9]+)$/\2/p' <<<"$all" | sort -n | tail -n 1)
-    if [ -z "$made" ] || [ "$ZONEKEEPER_TERM" -lt "$begun" ] || [ "$ZONEKEEPER_TERM" = "$last" ]; then
+    others=$(sed -En "/^$new\$/d; /^(term-[0-9]+|new-[0-9]+[.0-9]*)\$/p" <<<"$all")
+    begun=$(sed -E 's/^[a-z]+-([0-9]+).*/\1/' <<<"$others" | sort -n | tail -n 1)
+    if [ "$ZONEKEEPER_TERM" -le "${begun:-0}" ]; then
+      rm -r "$new"
       echo "this is term $ZONEKEEPER_TERM, and the volume has seen term $begun. If the Lease was made anew, each try counts one up." \
         "To skip them: kubectl patch lease cold --type=merge -p '{\"spec\": {\"leaseTransitions\": $begun}}'" >&2
       exit 1
     fi
-    mkdir "$new/old"
-    for old in $(grep -Ex '(new|term)-[0-9]+' <<<"$all"); do
-      if [[ $old = new-* ]]; then needed=$ZONEKEEPER_TERM; else needed=$last; fi
-      if [ "${old#*-}" -lt "$needed" ]; then mv "$old" "$new/old" || mv -T "$old" "left-$ZONEKEEPER_TERM-$old"; fi
+    for old in $others; do
+      [ "$old" = "term-$last" ] || mv "$old" "$new/old" || mv -T "$old" "left-$ZONEKEEPER_TERM-$old"
     done
     rm -rf "$new/old" || mv "$new/old" "left-$ZONEKEEPER_TERM" # what another user has put there
     # named was killed as it wrote a zone, or shortened a journal.

@@ -83,13 +83,47 @@ final class ColdStandbyTest {
   @ValueSource(ints = {2, 3})
   void so_is_one_that_is_not_after_a_copy_that_was_begun(int term) throws IOException {
     new Leader(1).serving().close();
-    Path begun = Files.createFile(Files.createDirectory(volume.resolve("new-3")).resolve("part"));
+    Path begun = Files.createFile(Files.createDirectory(volume.resolve("new-3.7")).resolve("part"));
 
     try (Leader early = new Leader(term)) {
       early.awaitLine("{\"leaseTransitions\": 3}}'");
     }
 
     assertThat(begun).exists();
+    assertThat(volume.toFile().list()).containsExactlyInAnyOrder("term-1", "new-3.7");
+  }
+
+  @Test
+  void who_stood_still_before_its_copy_was_done_finishes_no_other_of_that_number()
+      throws IOException {
+    try (Leader first = new Leader(1).serving()) {
+      first.add("first.example.com A " + ADDRESS).expect(0);
+    }
+    Path thawed = folder.resolve("thawed");
+    try (Leader frozen = standingStill(2, "mv -T \"$new\" \"term", thawed)) {
+      standingStill(3, "fetch #", folder.resolve("never")).close();
+      try (Leader ofANewLease = new Leader(2)) {
+        ofANewLease.awaitLine("{\"leaseTransitions\": 3}}'");
+      }
+      Files.createFile(thawed);
+      frozen.awaitLine("has ended");
+    }
+
+    try (Leader next = new Leader(4).serving()) {
+      assertThat(Answers.at(next.address, "first.example.com", "A")).containsExactly(ADDRESS);
+    }
+  }
+
+  /** Before the line of its script that begins so, until that file exists. */
+  private Leader standingStill(int term, String line, Path thawed) throws IOException {
+    String start = files.get("start").asText();
+    String pause =
+        "trap 'echo has ended' EXIT; echo stands still; until [ -e %s ]; do sleep 0.05; done\n";
+    files.put("start", start.replace(line, pause.formatted(thawed) + line));
+    Leader leader = new Leader(term);
+    files.put("start", start);
+    leader.awaitLine("stands still");
+    return leader;
   }
 
   @Test
