@@ -289,12 +289,14 @@ public final class Gateway {
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
-    String zone = leader instanceof Leadership.Here ? commits.idOf(update.name()) : "";
+    String zone = zoneId(update, leader);
     return switch (retransmissions.arrived(
         key.get(), zone, update.tsigKey(), names, leader, origin != Origin.CLIENT)) {
       case Retransmissions.First first -> {
         try {
-          Answer answer = updates.take(request, update, origin, first::asks);
+          Answer answer =
+              updates.take(
+                  request, update, origin, asked -> first.asks(asked, zoneId(update, asked)));
           if (mayHaveChanged(answer)) {
             // named says NOERROR to anybody who deletes what is not there.
             boolean isSigned = update.tsigKey().isPresent();
@@ -320,6 +322,11 @@ public final class Gateway {
         yield Optional.of(OUTDATED);
       }
     };
+  }
+
+  /** Only the leader knows it. */
+  private String zoneId(Peek.Readable update, Leadership.View leader) {
+    return leader instanceof Leadership.Here ? commits.idOf(update.name()) : "";
   }
 
   private static boolean mayHaveChanged(Answer answer) {

@@ -112,8 +112,8 @@ final class Retransmissions {
 
     private final Key key;
 
-    /** The id of its zone. */
-    private final String zone;
+    /** The id of its zone when a leader was asked last. */
+    private String zone;
 
     /** Who has signed it, if it is signed at all. */
     private Optional<Name> signer;
@@ -163,10 +163,11 @@ final class Retransmissions {
       names = NONE;
     }
 
-    /** That leader gets it now. */
-    void asks(Leadership.View next) {
+    /** That leader gets it now, for the zone with that id. */
+    void asks(Leadership.View next, String zoneNow) {
       synchronized (Retransmissions.this) {
         leader = next;
+        zone = zoneNow;
         if (joinedByPeers != null && next instanceof Leadership.There) {
           joinedByPeers.complete(PASSED_ON);
           joinedByPeers = null;

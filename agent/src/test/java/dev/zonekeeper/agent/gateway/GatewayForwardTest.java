@@ -67,6 +67,20 @@ class GatewayForwardTest {
     assertThat(next.named.received()).hasSize(1);
   }
 
+  @Test
+  void anUpdateThatWasHeldUntilItsMemberLedIsAnsweredAgain() throws Exception {
+    Member next = scene.member(patient());
+    Client client = scene.udp(next);
+    byte[] sent = signed(update(7));
+    client.send(sent);
+    await().until(() -> next.leadership.waiting() == 1);
+    next.leadership.is(new Leadership.Here(2));
+    assertThat(rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+
+    assertThat(rcode(client.ask(sent))).isEqualTo(Rcode.NOERROR);
+    assertThat(next.named.received()).hasSize(1);
+  }
+
   /** Whoever leads now may have changed what it is about. */
   @Test
   void theSameBytesAgainAreNotAnsweredAsByALeaderOfBefore() throws Exception {

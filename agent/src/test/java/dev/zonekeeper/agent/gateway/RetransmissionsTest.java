@@ -205,7 +205,7 @@ class RetransmissionsTest {
     Leadership.There leader = new Leadership.There("primary-0", 7);
     Leadership.There next = new Leadership.There("primary-2", 8);
     First first = (First) arrives(next);
-    first.asks(leader);
+    first.asks(leader, ZONE);
     assertThat(arrives(next)).as("while it is in flight").isInstanceOf(Again.class);
 
     first.answered(DONE, digests(Set.of()));
