@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
 
 /**
  * Finds updates that change too many records of their zone at once. {@code named} compares each
@@ -52,7 +53,7 @@ final class LargeChanges {
     }
     UpdateExtent asked = UpdateExtent.of(update.message());
     Questions questions = looks.questions(update.zone(), asked.names().size());
-    if (questions.allAt(asked.names(), asked::take) && asked.records() <= MOST) {
+    if (questions.allAt(asked.names(), Type.ANY, asked::take) && asked.records() <= MOST) {
       return false;
     }
     UpdateExtent transferred = UpdateExtent.of(update.message());
@@ -70,7 +71,7 @@ final class LargeChanges {
     Questions questions = looks.questions(updates.getFirst().zone(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
-      Optional<byte[]> answer = questions.allAt(name);
+      Optional<byte[]> answer = questions.allAt(name, Type.ANY);
       if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
         return false;
       }

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Type;
 
 /**
  * Some questions to {@code named} about one zone, asked only while that is cheaper than a transfer
@@ -51,20 +50,20 @@ final class Questions {
     return answer;
   }
 
-  /** All that a name has; empty if that is not told. */
-  Optional<byte[]> allAt(Name owner) throws IOException, InterruptedException {
-    return at(owner, Type.ANY).filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
+  /** What a name has of a type; empty if that is not told, as below a delegation. */
+  Optional<byte[]> allAt(Name owner, int type) throws IOException, InterruptedException {
+    return at(owner, type).filter(answer -> UpdateExtent.recordsAt(owner, answer).isPresent());
   }
 
   /**
-   * Hands over all that these names have.
+   * Hands over what these names have of a type.
    *
    * @return false: of one that is not told, and the rest were not asked for
    */
-  boolean allAt(Collection<Name> names, Consumer<byte[]> onAnswer)
+  boolean allAt(Collection<Name> names, int type, Consumer<byte[]> onAnswer)
       throws IOException, InterruptedException {
     for (Name name : names) {
-      Optional<byte[]> answer = allAt(name);
+      Optional<byte[]> answer = allAt(name, type);
       if (answer.isEmpty()) {
         return false;
       }

@@ -164,7 +164,7 @@ final class Safeguards {
   private boolean hasTooManyTypes(ClientUpdate update, long arrived)
       throws IOException, InterruptedException {
     TypesAtNames types = TypesAtNames.addedBy(update.message());
-    looks.lookAt(update.zone(), types.names(), arrived, types::take);
+    looks.lookAt(update.zone(), types.names(), Type.ANY, arrived, types::take);
     return types.areTooMany();
   }
 
@@ -184,7 +184,8 @@ final class Safeguards {
     if (arrived - doubtEnds.getOrDefault(first.zone(), arrived) < 0) {
       throw new IOException("named may yet apply another change of DS or NS records");
     }
-    looks.lookAt(first.zone(), List.copyOf(ds.servers()), arrived, ds::take);
+    // By its type: in a zone that is not signed, named leaves DS out of an answer for all types.
+    looks.lookAt(first.zone(), List.copyOf(ds.servers()), Type.DS, arrived, ds::take);
     if (ds.isDsAdded()) {
       zones.at(first.zone(), first.zone(), Type.NS).ifPresent(ds::take);
     }

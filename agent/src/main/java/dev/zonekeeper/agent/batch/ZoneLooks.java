@@ -49,14 +49,14 @@ final class ZoneLooks {
   }
 
   /**
-   * Hands over all that these names have in the zone, and maybe more.
+   * Hands over what these names have of a type in the zone, and maybe more.
    *
    * @throws IOException as {@link #lookAtAll}
    */
-  void lookAt(Name zone, Collection<Name> names, long arrived, Consumer<byte[]> onMessage)
+  void lookAt(Name zone, Collection<Name> names, int type, long arrived, Consumer<byte[]> onMessage)
       throws IOException, InterruptedException {
     Questions questions = questions(zone, names.size());
-    if (!questions.allAt(names, onMessage)) {
+    if (!questions.allAt(names, type, onMessage)) {
       lookAtAll(questions, arrived, onMessage);
     }
   }

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.DSRecord;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
 
-/** What it takes to check an update of many names. */
+/** How an update is checked, and what that takes if it has many names. */
 class SafeguardsTest {
   private static final int UNUSUAL = 65_001;
 
@@ -77,6 +79,15 @@ class SafeguardsTest {
     Update update = adding(500);
     TXTRecord absent = new TXTRecord(Updates.name("large"), DClass.IN, 60, "t");
     Collections.nCopies(1_500, absent).forEach(update::delete);
+
+    assertThat(isRefused(update)).isTrue();
+  }
+
+  @Test
+  void a_name_with_a_ds_record_and_no_delegation_becomes_no_name_server() throws Exception {
+    zone.has(List.of(new DSRecord(Updates.name("ns"), DClass.IN, 60, 1, 8, 2, new byte[32])));
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
 
     assertThat(isRefused(update)).isTrue();
   }

@@ -12,6 +12,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /** The SOA record of a zone, as named would keep it, and what else the zone has. */
 final class Soa implements NamedZones {
@@ -72,6 +73,7 @@ final class Soa implements NamedZones {
     content.stream()
         .map(record -> record.getName().isWild() ? record.withName(owner) : record)
         .filter(record -> record.getName().equals(owner))
+        .filter(record -> record.getType() != Type.DS || type == Type.DS) // as in an unsigned zone
         .forEach(record -> answer.addRecord(record, Section.ANSWER));
     return Optional.of(answer.toWire(65_535));
   }
