@@ -58,7 +58,11 @@ data:
     # Copies the zones into this folder, and checks them. The file of a zone has its name. A new one begins with what you
     # have put on the volume, or else into the ConfigMap.
     fetch() {
-      [ -z "$last" ] || cp -R "$volume/term-$last/." .
+      if [ -n "$last" ]; then
+        # Journals first: a named that wakes up meanwhile writes its zone, and then empties the journal.
+        find "$volume/term-$last/" -mindepth 1 -maxdepth 1 -name '*.jnl' -exec cp -Rt . {} +
+        find "$volume/term-$last/" -mindepth 1 -maxdepth 1 ! -name '*.jnl' -exec cp -Rt . {} +
+      fi
       find . -name '*.jnl' -empty -delete # named was killed as it made it
       for zone in $(named-checkconf -l /etc/cold/named.conf | cut -d ' ' -f 1 | tr A-Z a-z | sed 's/[.]$//'); do
         [[ ! -e $zone && ! -e $zone.jnl ]] || continue

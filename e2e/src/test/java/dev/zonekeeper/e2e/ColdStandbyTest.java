@@ -114,12 +114,40 @@ final class ColdStandbyTest {
     }
   }
 
+  /** The program cp of this test does after its first run what that named would do. */
+  @Test
+  void a_zone_that_the_last_named_writes_while_it_is_copied_keeps_its_updates() throws IOException {
+    try (Leader frozen = new Leader(1).serving()) {
+      frozen.add("first.example.com A " + ADDRESS).expect(0);
+      Path cp = Files.createDirectory(folder.resolve("bin")).resolve("cp");
+      Files.writeString(
+          cp,
+          """
+          #!/bin/sh -e
+          /bin/cp "$@"
+          cd %s
+          [ -e example.com.jnl ] || exit 0
+          named-compilezone -q -j -o example.com example.com example.com
+          rm example.com.jnl
+          """
+              .formatted(volume.resolve("term-1")));
+      assertThat(cp.toFile().setExecutable(true)).isTrue();
+      files.put("start", "PATH=" + cp.getParent() + ":$PATH\n" + files.get("start").asText());
+
+      try (Leader next = new Leader(2).serving()) {
+        assertThat(volume.resolve("term-1/example.com.jnl")).doesNotExist();
+        assertThat(Answers.at(next.address, "first.example.com", "A")).containsExactly(ADDRESS);
+      }
+    }
+  }
+
   /** Before the line of its script that begins so, until that file exists. */
   private Leader standingStill(int term, String line, Path thawed) throws IOException {
     String start = files.get("start").asText();
     String pause =
-        "trap 'echo has ended' EXIT; echo stands still; until [ -e %s ]; do sleep 0.05; done\n";
-    files.put("start", start.replace(line, pause.formatted(thawed) + line));
+        "trap 'echo has ended' EXIT; echo stands still; until [ -e %s ]; do sleep 0.05; done\n"
+            .formatted(thawed);
+    files.put("start", start.replace(line, pause + line));
     Leader leader = new Leader(term);
     files.put("start", start);
     leader.awaitLine("stands still");
