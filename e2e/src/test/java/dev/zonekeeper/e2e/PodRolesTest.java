@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.elect.Log;
 import dev.zonekeeper.elect.Timing;
 import dev.zonekeeper.elect.kubernetes.Api;
+import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.elect.kubernetes.OwnPod;
 import dev.zonekeeper.elect.kubernetes.PodRoles;
 import dev.zonekeeper.kubernetes.ApiServer;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,23 @@ class PodRolesTest {
   }
 
   private PodRoles roles(String self, OwnPod.Rules rules) throws IOException {
+    return roles(self, rules, new Web(() -> true));
+  }
+
+  private record Web(BooleanSupplier held) implements PodRoles.OwnLease {
+    @Override
+    public String name() {
+      return "web";
+    }
+
+    @Override
+    public boolean isHeld() {
+      return held.getAsBoolean();
+    }
+  }
+
+  private PodRoles roles(String self, OwnPod.Rules rules, PodRoles.OwnLease lease)
+      throws IOException {
     Api api = pods.api();
     open.add(api);
     PodRoles roles =
@@ -70,7 +89,7 @@ class PodRolesTest {
             api,
             "default",
             self,
-            "web",
+            lease,
             "role",
             rules,
             TIMING,
@@ -171,6 +190,47 @@ class PodRolesTest {
     await("it was refused, and looks again").until(() -> looks.get() > 2);
     assertThat(pods.role("b")).isEqualTo("leader");
     assertThat(pods.role("a")).isEqualTo("standby");
+  }
+
+  /** Its clocks stood still, too: by them it leads yet. */
+  @Test
+  void a_leader_whose_machine_was_paused_leaves_the_label_to_its_successor() throws IOException {
+    pods.createLease();
+    pods.editLease(spec -> spec.toBuilder().withHolderIdentity("b_1").build());
+    Log log = new Log(System.err::println, InstantSource.system());
+    try (Api api = pods.api();
+        ApiLease lease = new ApiLease(api, "default", "web", TIMING, log)) {
+      roles("b", OwnPod.Rules.NONE, lease.of("b_1")).leads(3, () -> true);
+      await().until(() -> pods.role("b").equals("leader"));
+
+      roles("a", OwnPod.Rules.NONE, lease.of("a_1")).leads(2, () -> true);
+
+      await()
+          .until(
+              () -> said.toString().contains("does not know") || pods.role("a").equals("leader"));
+      assertThat(List.of("a", "b")).map(pods::role).containsExactly("standby", "leader");
+    }
+  }
+
+  @Test
+  void nor_does_it_label_itself_if_it_was_paused_after_it_had_dealt_with_all_others()
+      throws IOException {
+    PodRoles b = roles("b");
+    PodRoles a = roles("a", OwnPod.Rules.NONE, new Web(() -> !pods.role("b").equals("leader")));
+    AtomicInteger looks = new AtomicInteger();
+
+    a.leads(
+        2,
+        () -> {
+          if (looks.incrementAndGet() == 1) {
+            b.leads(3, () -> true);
+            await().until(() -> pods.role("b").equals("leader"));
+          }
+          return true;
+        });
+
+    await().until(() -> said.toString().contains("does not know") || pods.leaders() > 1);
+    assertThat(pods.leaders()).isOne();
   }
 
   /** The next leader looks for pods that are called leader or standby. */

@@ -155,7 +155,8 @@ final class ElectCommand {
       checkName(Option.LEASE, lease, OBJECT);
       Api api = keep(Api.ofPod(given.environment(), account, timing.renewDeadline().dividedBy(3)));
       String namespace = namespace(account);
-      store = new ApiLease(api, namespace, lease, timing, log());
+      ApiLease inApi = new ApiLease(api, namespace, lease, timing, log());
+      store = inApi;
       Optional<String> byHand = given.get(Option.BY_HAND);
       if (byHand.isPresent()) {
         String[] at = byHand.get().split("/", 2);
@@ -170,7 +171,9 @@ final class ElectCommand {
         String pod = given.environment().getOrDefault("POD_NAME", ownPod.orElse(self));
         checkName(Option.NAME, pod, OBJECT);
         PodRoles roles =
-            keep(new PodRoles(api, namespace, pod, lease, label, podRules(), timing, log()));
+            keep(
+                new PodRoles(
+                    api, namespace, pod, inApi.of(identity), label, podRules(), timing, log()));
         Optional<String> foreign = roles.foreignLabel();
         if (foreign.isPresent()) {
           throw new Wrong(

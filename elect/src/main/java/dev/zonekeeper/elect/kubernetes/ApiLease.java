@@ -69,6 +69,23 @@ public final class ApiLease implements LeaseStore {
     return versioned(watched.isKnown() ? watched.latest() : fetch());
   }
 
+  /** This lease, for the replica whose {@code holderIdentity} that is. */
+  public PodRoles.OwnLease of(String identity) {
+    return new PodRoles.OwnLease() {
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      public boolean isHeld() throws IOException {
+        return api.get(collection + "/" + name)
+            .flatMap(ApiLease::holder)
+            .equals(Optional.of(identity));
+      }
+    };
+  }
+
   private Optional<Json> fetch() throws IOException {
     Optional<Json> now = api.get(collection + "/" + name);
     watched.learn(now);

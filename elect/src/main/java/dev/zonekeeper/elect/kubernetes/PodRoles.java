@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  * <p>A process may stand still between its last look at the clock and its next word to the API
  * server, and be overtaken. So each change is bound to the version of the pod that was read before
  * that look, and a new leader sees to it that every pod of the election changes: what the old one
- * was about to say is refused then.
+ * was about to say is refused then. The clocks of a paused machine stand still with it, so a look
+ * at the lease itself goes with that at the clock.
  */
 public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private static final String LEASE = "zonekeeper.dev/lease";
@@ -54,6 +55,15 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   /** Somebody may have changed the label by hand. */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
 
+  /** The lease whose leader it is about. */
+  public interface OwnLease {
+    /** Of the object in Kubernetes. */
+    String name();
+
+    /** Whether it names this replica: by what the API server says now, not what was heard last. */
+    boolean isHeld() throws IOException;
+  }
+
   private sealed interface Role {}
 
   private record Leader(long term, BooleanSupplier still) implements Role {
@@ -69,7 +79,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private final Api api;
   private final String pods;
   private final String self;
-  private final String lease;
+  private final OwnLease lease;
   private final String termKey;
   private final String label;
   private final OwnPod own;
@@ -105,14 +115,13 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
    * Says nothing yet.
    *
    * @param self the name of this pod
-   * @param lease whose leader it is about
    * @param label the label's key; its values are {@code leader} and {@code standby}
    */
   public PodRoles(
       Api api,
       String namespace,
       String self,
-      String lease,
+      OwnLease lease,
       String label,
       OwnPod.Rules rules,
       Timing timing,
@@ -121,9 +130,9 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     this.pods = "/api/v1/namespaces/" + namespace + "/pods";
     this.self = self;
     this.lease = lease;
-    this.termKey = lease + TERM;
+    this.termKey = lease.name() + TERM;
     this.label = label;
-    this.own = new OwnPod(api, pods + "/" + self, lease, rules, log.another());
+    this.own = new OwnPod(api, pods + "/" + self, lease.name(), rules, log.another());
     this.timing = timing;
     this.log = log;
     this.thread = Thread.ofPlatform().daemon().name("pod-roles").start(this::run);
@@ -337,7 +346,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     api.forEachMetadata(
         pods + "?labelSelector=" + label + "%20in%20(" + LEADER + "," + STANDBY + ")" + NOT_ENDED,
         other -> {
-          failUnless(leader.still());
+          failUnless(leader.still().getAsBoolean());
           if (isRival(other) && !other.get("name").text().equals(self)) {
             fence(other, leader);
           }
@@ -356,6 +365,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     for (int tries = 1;
         tries == 1 || LEADER.equals(other.get("labels").get(label).text());
         tries++) {
+      failUnless(lease.isHeld());
       try {
         takeFrom(other, leader.term(), self + " leads");
         return;
@@ -365,7 +375,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
         }
       }
       other = api.metadata(pods + "/" + other.get("name").text());
-      failUnless(leader.still());
+      failUnless(leader.still().getAsBoolean());
     }
   }
 
@@ -380,6 +390,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       if (!isFound(now) || !uid.equals(Optional.of(now.get("uid").text()))) {
         throw new IOException("somebody has changed the label of this pod just now");
       }
+      failUnless(lease.isHeld());
       try {
         patch(now, LEADER, leader.why(), Optional.of(term));
         return;
@@ -392,8 +403,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   }
 
   /** It may lead again a moment later, when a renewal is answered late: no pod may be left out. */
-  private static void failUnless(BooleanSupplier leads) throws IOException {
-    if (!leads.getAsBoolean()) {
+  private static void failUnless(boolean leads) throws IOException {
+    if (!leads) {
       throw new IOException("this replica does not know whether it still leads");
     }
   }
@@ -443,7 +454,8 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
 
   private boolean isOurs(Json pod) {
     Json notes = pod.get("annotations");
-    return notes.has(termKey) || lease.equals(notes.get(LEASE).text()); // or of an earlier version
+    return notes.has(termKey)
+        || lease.name().equals(notes.get(LEASE).text()); // or of an earlier version
   }
 
   private void takeFrom(Json other, long term, String why) throws IOException {
@@ -469,7 +481,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     Map<String, String> annotations =
         Map.of(
             LEASE,
-            lease,
+            lease.name(),
             WHY,
             why,
             termKey,
