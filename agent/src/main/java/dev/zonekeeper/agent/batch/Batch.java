@@ -59,14 +59,20 @@ final class Batch implements AutoCloseable {
   }
 
   /**
+   * What named has said of it counts. Before the zone's next one goes: clients learn their order.
+   */
+  void isJudged() {
+    passed(Station.QUEUE, sentAt);
+    passed(Station.NAMED, System.nanoTime());
+  }
+
+  /**
    * Blocks until no failover can take back what named has said.
    *
    * @param isApplied whether that is NOERROR
    * @throws OutcomeUnknownException it did not come to that
    */
   void commit(boolean isApplied) throws OutcomeUnknownException, InterruptedException {
-    passed(Station.QUEUE, sentAt);
-    passed(Station.NAMED, System.nanoTime());
     try {
       passed(Station.READ, change.settle());
     } catch (NotCommittedException e) {

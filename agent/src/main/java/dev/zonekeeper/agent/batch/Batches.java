@@ -154,6 +154,7 @@ public final class Batches implements Updates {
     }
     try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
       byte[] answer = batch.send(() -> asStranger(message, timeout));
+      batch.isJudged();
       batch.commit(JoinedUpdate.isApplied(answer));
       return answer;
     }

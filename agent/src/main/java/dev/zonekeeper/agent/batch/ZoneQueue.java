@@ -89,6 +89,7 @@ final class ZoneQueue {
         batch.withdraw();
         turn.comeAgain();
       } else {
+        batch.isJudged();
         turn.leaveNamed();
         batch.commit(verdict.get().isApplied());
         company.forEach(one -> one.committed(verdict.get()));

@@ -285,7 +285,7 @@ public final class Gateway {
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
     if (key.isEmpty()) {
-      return Optional.of(updates.take(request, update, origin, _ -> {}));
+      return Optional.of(updates.take(request, update, origin, _ -> {}, () -> {}));
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
@@ -296,7 +296,11 @@ public final class Gateway {
         try {
           Answer answer =
               updates.take(
-                  request, update, origin, asked -> first.asks(asked, zoneId(update, asked)));
+                  request,
+                  update,
+                  origin,
+                  asked -> first.asks(asked, zoneId(update, asked)),
+                  first::judged);
           if (mayHaveChanged(answer)) {
             // named says NOERROR to anybody who deletes what is not there.
             boolean isSigned = update.tsigKey().isPresent();

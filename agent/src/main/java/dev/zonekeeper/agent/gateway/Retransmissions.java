@@ -136,7 +136,7 @@ final class Retransmissions {
     private boolean isDone;
     private Answer answer;
 
-    /** The how manieth answer it was. */
+    /** Its place in the order of updates; 0 before it has one. */
     private long number;
 
     private long keptUntil;
@@ -172,6 +172,16 @@ final class Retransmissions {
           joinedByPeers.complete(PASSED_ON);
           joinedByPeers = null;
         }
+      }
+    }
+
+    /**
+     * named has judged it, before any that is not told so yet. Those that one confirmation commits
+     * are answered in any order.
+     */
+    void judged() {
+      synchronized (Retransmissions.this) {
+        number = ++lastNumber;
       }
     }
 
@@ -285,8 +295,12 @@ final class Retransmissions {
   private final Map<Long, Mention> mentions = new HashMap<>();
 
   private int allCopies;
-  private long answers;
+  private long lastNumber;
   private long lastChange;
+
+  /** The last change of which the names are not kept. */
+  private long lastLargeChange;
+
   private final ArrayDeque<First> kept = new ArrayDeque<>();
   private long keptBytes;
 
@@ -382,15 +396,21 @@ final class Retransmissions {
         && share.octets + first.octets() > maxBytes / SHARE) {
       first.becomeLarge();
     }
-    first.number = ++answers;
+    if (first.number == 0) {
+      first.judged(); // at another member, or nobody knows when
+    }
+    if (lastLargeChange > first.number) {
+      first.becomeLarge();
+    }
     for (long name : first.names) {
       mentions.computeIfAbsent(name, n -> new Mention()).answers++;
     }
     for (long name : changed) {
-      lastChange = first.number;
+      lastChange = Math.max(lastChange, first.number);
+      lastLargeChange = Math.max(lastLargeChange, first.isLarge ? first.number : 0);
       Mention mention = mentions.get(name);
       if (mention != null) {
-        mention.changedBy = first.number;
+        mention.changedBy = Math.max(mention.changedBy, first.number);
       }
     }
     first.keptUntil = nanoTime.getAsLong() + keepNanos;

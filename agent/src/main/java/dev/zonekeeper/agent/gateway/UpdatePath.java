@@ -58,8 +58,14 @@ final class UpdatePath {
    * Takes an update to the leader and returns what its client is to be told.
    *
    * @param asked told which leader gets it; the last one has given the answer
+   * @param judged told when this member's named has judged it
    */
-  Answer take(Request request, Peek.Readable update, Origin origin, Consumer<Leadership.View> asked)
+  Answer take(
+      Request request,
+      Peek.Readable update,
+      Origin origin,
+      Consumer<Leadership.View> asked,
+      Runnable judged)
       throws InterruptedException {
     return route.take(
         origin,
@@ -67,7 +73,7 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(request, new Writer(update.name(), update.tsigKey()), view);
+            return apply(request, new Writer(update.name(), update.tsigKey()), view, judged);
           }
 
           @Override
@@ -79,7 +85,7 @@ final class UpdatePath {
         });
   }
 
-  private Answer apply(Request request, Writer writer, Leadership.Here view)
+  private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)
       throws NotSentException, InterruptedException {
     Name zone = writer.zone();
     int octets = request.message().length;
@@ -92,6 +98,7 @@ final class UpdatePath {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {
+                judged.run();
                 place.leave();
                 ofKey.leave();
                 ofWriter.leave();

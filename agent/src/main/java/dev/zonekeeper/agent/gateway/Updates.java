@@ -13,7 +13,10 @@ public interface Updates {
   enum Station {
     /** Its turn at named, and, with the first update of an epoch, the raised serial. */
     QUEUE,
-    /** named's answer: the update is in the leader's journal. */
+    /**
+     * named's answer: the update is in the leader's journal. Signed updates of a zone pass this in
+     * the order of that.
+     */
     NAMED,
     /** The leader reads from named what has changed. */
     READ,

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Update;
@@ -144,6 +145,34 @@ class RetransmissionsTest {
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Again.class);
 
     first(new Retransmissions.Key(3, 0), WWW).answered(DONE, digests(Set.of(WWW)));
+
+    assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
+  }
+
+  @Test
+  void ofTwoThatAreCommittedTogetherTheOneThatNamedTookFirstIsOutdated() {
+    First added = first(ADDED, WWW);
+    First deleted = first(OTHER, WWW);
+    added.judged();
+    deleted.judged();
+
+    deleted.answered(DONE, digests(Set.of(WWW)));
+    added.answered(DONE, digests(Set.of(WWW)));
+
+    assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
+    assertThat(arrives(OTHER, WWW)).isInstanceOf(Again.class);
+  }
+
+  @Test
+  void alsoIfTheNamesOfTheOtherAreTooManyToBeKept() {
+    long[] many = LongStream.range(0, 2_000).toArray();
+    First added = first(ADDED, WWW);
+    First large = (First) retransmissions.arrived(OTHER, ZONE, Optional.empty(), many, SELF, false);
+    added.judged();
+    large.judged();
+
+    large.answered(DONE, digests(Set.of(WWW)));
+    added.answered(DONE, digests(Set.of(WWW)));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
   }
