@@ -55,14 +55,9 @@ data:
       all=$(ls $volume)
       last=$(sed -En 's/^term-([0-9]+)$/\1/p' <<<"$all" | sort -n | tail -n 1)
     }
-    # Copies the zones into this folder, and checks them. The file of a zone has its name. A new one begins with what you
-    # have put on the volume, or else into the ConfigMap.
-    fetch() {
-      if [ -n "$last" ]; then
-        # Journals first: a named that wakes up meanwhile writes its zone, and then empties the journal.
-        find "$volume/term-$last/" -mindepth 1 -maxdepth 1 -name '*.jnl' -exec cp -Rt . {} +
-        find "$volume/term-$last/" -mindepth 1 -maxdepth 1 ! -name '*.jnl' -exec cp -Rt . {} +
-      fi
+    # Checks the zones in this folder. The file of a zone has its name. A new one begins with what you have put on the
+    # volume, or else into the ConfigMap.
+    check() {
       find . -name '*.jnl' -empty -delete # named was killed as it made it
       for zone in $(named-checkconf -l /etc/cold/named.conf | cut -d ' ' -f 1 | tr A-Z a-z | sed 's/[.]$//'); do
         [[ ! -e $zone && ! -e $zone.jnl ]] || continue
@@ -94,7 +89,8 @@ data:
       exit 1
     fi
     look
-    fetch
+    [ -z "$last" ] || cp -R "$volume/term-$last/." .
+    check
     # On another port: after a restart of the node the Service may still lead here, and this copy is thrown away.
     umask 077
     named-checkconf -p /etc/cold/named.conf | sed -E '/^\//d; /^\s*listen-on/s/ port [0-9]+//' >.conf # without warnings
@@ -133,7 +129,15 @@ data:
     # named was killed as it wrote a zone, or shortened a journal.
     [ -z "$last" ] || find "term-$last" \( -name 'tmp-??????????' ! -name '*.*' -o -name '*.jnw' \) -delete
     cd "$new"
-    fetch # with a zone that cannot be loaded this replica ends, and another one tries
+    if [ -n "$last" ]; then
+      cp -R "../term-$last/." .
+      # A named that wakes up meanwhile writes zones and journals anew: an old one and a new one do not go together.
+      if ! diff -rq --no-dereference "../term-$last" . >&2; then
+        echo "term-$last was written to while it was copied; another replica will try" >&2
+        exit 1
+      fi
+    fi
+    check # with a zone that cannot be loaded this replica ends, and another one tries
     find . -exec sync {} +
     cd ..
     mv -T "$new" "term-$ZONEKEEPER_TERM"

@@ -101,7 +101,7 @@ final class ColdStandbyTest {
     }
     Path thawed = folder.resolve("thawed");
     try (Leader frozen = standingStill(2, "mv -T \"$new\" \"term", thawed)) {
-      standingStill(3, "fetch #", folder.resolve("never")).close();
+      standingStill(3, "check #", folder.resolve("never")).close();
       try (Leader ofANewLease = new Leader(2)) {
         ofANewLease.awaitLine("{\"leaseTransitions\": 3}}'");
       }
@@ -114,9 +114,9 @@ final class ColdStandbyTest {
     }
   }
 
-  /** The program cp of this test does after its first run what that named would do. */
+  /** The program cp of this test does after its run what that named would do. */
   @Test
-  void a_zone_that_the_last_named_writes_while_it_is_copied_keeps_its_updates() throws IOException {
+  void a_copy_does_not_count_if_the_last_named_has_written_meanwhile() throws IOException {
     try (Leader frozen = new Leader(1).serving()) {
       frozen.add("first.example.com A " + ADDRESS).expect(0);
       Path cp = Files.createDirectory(folder.resolve("bin")).resolve("cp");
@@ -134,8 +134,11 @@ final class ColdStandbyTest {
       assertThat(cp.toFile().setExecutable(true)).isTrue();
       files.put("start", "PATH=" + cp.getParent() + ":$PATH\n" + files.get("start").asText());
 
-      try (Leader next = new Leader(2).serving()) {
-        assertThat(volume.resolve("term-1/example.com.jnl")).doesNotExist();
+      try (Leader torn = new Leader(2)) {
+        torn.awaitLine("while it was copied; another replica will try");
+      }
+
+      try (Leader next = new Leader(3).serving()) {
         assertThat(Answers.at(next.address, "first.example.com", "A")).containsExactly(ADDRESS);
       }
     }
