@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.batch;
 
-import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
@@ -10,9 +9,7 @@ import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
@@ -58,7 +55,7 @@ final class Safeguards {
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
   private final RareTypes rareTypes = new RareTypes();
-  private final Map<Name, Long> doubtEnds = new ConcurrentHashMap<>();
+  private final Doubts doubts = new Doubts();
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
@@ -88,13 +85,16 @@ final class Safeguards {
    * @throws NotSentException it is not known whether it is one
    */
   Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
+    long arrived = System.nanoTime();
+    if (doubts.mayDelete(update, arrived)) {
+      throw new NotSentException("named may yet apply another key's deletion of one of its names");
+    }
     boolean mayBeTooLarge = update.mostChanged() > LargeChanges.MOST;
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
     if ((mayBeTooLarge || mayHaveTooManyTypes)
         && !hasRights.test(update.key().name(), update.zone())) {
       return Optional.empty();
     }
-    long arrived = System.nanoTime();
     ExtendedError why;
     try {
       if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
@@ -125,11 +125,7 @@ final class Safeguards {
    */
   void areInDoubt(List<ClientUpdate> updates) {
     updates.forEach(this::isApplied);
-    if (added(updates).isConcerned()) {
-      long now = System.nanoTime();
-      doubtEnds.values().removeIf(end -> end - now < 0);
-      doubtEnds.put(updates.getFirst().zone(), now + Commits.DOUBT.toNanos());
-    }
+    doubts.add(updates, added(updates).isConcerned(), System.nanoTime());
   }
 
   /** named has taken it. */
@@ -149,7 +145,8 @@ final class Safeguards {
     try {
       long now = System.nanoTime();
       boolean may =
-          largeChanges.changeFewTogether(updates)
+          updates.stream().noneMatch(update -> doubts.mayDelete(update, now))
+              && largeChanges.changeFewTogether(updates)
               && !givesDsToNameServer(updates, now)
               && largeRrsets.admit(updates, now);
       if (may) {
@@ -181,7 +178,7 @@ final class Safeguards {
     if (!ds.isConcerned() || !hasRights.test(first.key().name(), first.zone())) {
       return false;
     }
-    if (arrived - doubtEnds.getOrDefault(first.zone(), arrived) < 0) {
+    if (doubts.areOfDsOrNs(first.zone(), arrived)) {
       throw new IOException("named may yet apply another change of DS or NS records");
     }
     // By its type: in a zone that is not signed, named leaves DS out of an answer for all types.

@@ -131,6 +131,30 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(read(commit(Updates.adding("a"))).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
+  /** named may find nothing there, so ask for no right, and delete a moment later. */
+  @Test
+  void nobody_else_adds_to_a_name_whose_deletion_is_in_doubt() throws Exception {
+    named =
+        (message, timeout) -> {
+          if (sent.size() == 1) {
+            throw new OutcomeUnknownException("named stands still");
+          }
+          return answer(message, Rcode.NOERROR);
+        };
+    Update deletion = new Update(NamedFixture.ZONE);
+    deletion.delete(Updates.name("X"));
+    deletion.setTSIG(Updates.OTHER_KEY.tsig());
+    assertThatThrownBy(() -> commit(deletion.toWire(65_535)))
+        .isInstanceOf(OutcomeUnknownException.class);
+
+    List<FutureTask<byte[]>> answers =
+        atOnce(List.of(Updates.adding("first"), Updates.adding("x"), Updates.adding("y")));
+
+    assertThatThrownBy(answers.get(1)::get).hasCauseInstanceOf(NotSentException.class);
+    assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(read(commit(deletion.toWire(65_535))).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
   private static byte[] addingOfType(int type) throws IOException {
     Update update = new Update(NamedFixture.ZONE);
     update.add(Updates.name("a"), type, 60, "\\# 1 00");
