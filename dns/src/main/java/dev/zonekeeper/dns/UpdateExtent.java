@@ -16,6 +16,9 @@ import org.xbill.DNS.Type;
  * section 3.4.2). That may be many more than the message has: one of its records deletes an RRset,
  * or all of a name; and one that comes with another TTL, or with its owner in other letters, has
  * all of its RRset written anew; and the DS records of a name go with its last NS record.
+ *
+ * <p>To delete PTR or SRV records, or all of a name, {@code named} asks the policy about each
+ * record that was there before the update, however often that is said: so those count each time.
  */
 public final class UpdateExtent {
   /** {@code max-records-per-type} of BIND, since 9.18.28. */
@@ -120,8 +123,7 @@ public final class UpdateExtent {
         changed.accept(
             owner,
             switch (change.dclass()) {
-              case DClass.ANY ->
-                  change.type() == Type.ANY ? node.clear() : node.rrsets.get(change.type()).clear();
+              case DClass.ANY -> node.delete(change.type());
               case DClass.NONE -> 1;
               default -> node.add(change.type(), form(change));
             });
@@ -148,21 +150,35 @@ public final class UpdateExtent {
 
     private int others;
 
+    /** Of all types, before the update. */
+    private int before;
+
     Node(int others) {
       this.others = others;
+      this.before = others;
     }
 
     void has(int type, String form) {
       Rrset rrset = rrsets.get(type);
+      before++;
       if (rrset == null) {
         others++;
       } else {
         rrset.records++;
+        rrset.before++;
         rrset.form = form;
       }
     }
 
-    int clear() {
+    int delete(int type) {
+      if (type == Type.ANY) {
+        return Math.max(clear(), Math.min(before, MOST_OF_A_NAME));
+      }
+      Rrset rrset = rrsets.get(type);
+      return Math.max(rrset.clear(), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
+    }
+
+    private int clear() {
       int gone = others + rrsets.values().stream().mapToInt(Rrset::clear).sum();
       others = 0;
       return Math.min(gone, MOST_OF_A_NAME);
@@ -175,10 +191,12 @@ public final class UpdateExtent {
 
   private static final class Rrset {
     private int records;
+    private int before;
     private String form = "";
 
     Rrset(int records) {
       this.records = records;
+      this.before = records;
     }
 
     int clear() {

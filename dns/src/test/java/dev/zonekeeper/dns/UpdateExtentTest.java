@@ -11,6 +11,7 @@ import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.TXTRecord;
@@ -35,8 +36,24 @@ class UpdateExtentTest {
 
     update.delete(HOST, Type.A);
     assertThat(records()).isEqualTo(3);
+    update.delete(HOST, Type.A);
+    assertThat(records()).isEqualTo(3);
+    update.delete(name("another"));
+    assertThat(records()).isEqualTo(8);
+  }
+
+  /** named asks the policy about each record, each time. */
+  @Test
+  void one_of_ptr_records_or_of_a_name_counts_however_often_it_is_said() {
+    has(3, HOST, 60);
+    has(new PTRRecord(HOST, DClass.IN, 60, name("target")));
+
+    update.delete(HOST, Type.PTR);
+    update.delete(HOST, Type.PTR);
+    assertThat(records()).isEqualTo(2);
     update.delete(HOST);
-    assertThat(records()).isEqualTo(4);
+    update.delete(HOST);
+    assertThat(records()).isEqualTo(2 + 2 * 4);
   }
 
   @Test

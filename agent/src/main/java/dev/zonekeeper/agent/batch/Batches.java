@@ -52,7 +52,7 @@ public final class Batches implements Updates {
   private static final ExtendedError UNTIMELY =
       new ExtendedError(ExtendedError.PROHIBITED, "it was signed at another time");
 
-  private final Exchanger named;
+  private final Doubts named;
   private final Exchanger strangers;
   private final Commits commits;
   private final Safeguards safeguards;
@@ -91,11 +91,11 @@ public final class Batches implements Updates {
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged,
       Consumer<Name> onRefused) {
-    this.named = named;
+    this.named = new Doubts(named);
     this.strangers = strangers;
     this.commits = commits;
     this.replies = new Replies(keys, clock);
-    this.safeguards = new Safeguards(zones, hasRights, replies, onRefused);
+    this.safeguards = new Safeguards(zones, this.named, hasRights, replies, onRefused);
     this.judge =
         new Judge(
             this::toNamed,

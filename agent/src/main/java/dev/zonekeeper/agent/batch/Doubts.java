@@ -2,74 +2,102 @@ package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.dns.ClientUpdate;
-import dev.zonekeeper.dns.DeletedRecords;
+import dev.zonekeeper.dns.DsAtNameServer;
+import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.UpdatedNames;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Predicate;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
 /**
- * Updates that {@code named} has not answered, and may yet apply beside later ones of their zone:
- * those of them with which that does harm. Each counts for {@link Commits#DOUBT}. Times are those
- * of {@link System#nanoTime}.
+ * The way to {@code named} that goes on listening when an answer is late, for {@link
+ * Commits#DOUBT}. Until it comes that update is in doubt: {@code named} may apply it after later
+ * ones, and undo them.
  */
-final class Doubts {
+final class Doubts implements Exchanger {
+  /** Each keeps its message. */
+  private static final int MOST = 256;
 
-  /**
-   * @param deleted the digests of names, sorted
-   */
-  @SuppressWarnings("ArrayRecordComponent") // there may be thousands, and none are compared
-  private record Doubt(Name zone, Name key, boolean isOfDsOrNs, long[] deleted, long ends) {}
+  private static final class Doubt {
+    private final Future<byte[]> answer;
+    private final Name zone;
+    private final boolean isOfDsOrNs;
 
+    /** The digests of names, sorted. */
+    private final long[] changed;
+
+    Doubt(byte[] update, Future<byte[]> answer) {
+      this.answer = answer;
+      this.zone = ((Peek.Readable) Peek.of(update)).name();
+      DsAtNameServer added = new DsAtNameServer(zone);
+      added.takeAdded(update);
+      this.isOfDsOrNs = added.isConcerned();
+      this.changed = Arrays.stream(UpdatedNames.digestsOfChanged(update)).sorted().toArray();
+    }
+
+    boolean changesAnyOf(long[] names) {
+      return Arrays.stream(names).anyMatch(name -> Arrays.binarySearch(changed, name) >= 0);
+    }
+  }
+
+  private final Exchanger named;
   private final Queue<Doubt> doubts = new ConcurrentLinkedQueue<>();
 
-  /**
-   * They went to named as one.
-   *
-   * @param isOfDsOrNs whether they add DS records, or NS records of the apex
-   */
-  void add(List<ClientUpdate> updates, boolean isOfDsOrNs, long now) {
-    long[] deleted =
-        updates.stream()
-            .map(ClientUpdate::message)
-            .filter(DeletedRecords::areJudgedByWhatIsThere)
-            .flatMapToLong(message -> Arrays.stream(UpdatedNames.digestsOfChanged(message)))
-            .sorted()
-            .toArray();
-    if (isOfDsOrNs || deleted.length > 0) {
-      ClientUpdate first = updates.getFirst();
-      long ends = now + Commits.DOUBT.toNanos();
-      doubts.add(new Doubt(first.zone(), first.key().name(), isOfDsOrNs, deleted, ends));
+  Doubts(Exchanger named) {
+    this.named = named;
+  }
+
+  @Override
+  public byte[] exchange(byte[] update, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    doubts.removeIf(doubt -> doubt.answer.isDone());
+    if (doubts.size() >= MOST) {
+      throw new NotSentException("named has left too many updates unanswered");
+    }
+    FutureTask<byte[]> answer =
+        new FutureTask<>(() -> named.exchange(update, timeout.plus(Commits.DOUBT)));
+    Thread.ofVirtual().name("at-named").start(answer);
+    try {
+      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw new OutcomeUnknownException("named did not answer within " + timeout, e);
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case NotSentException cause -> throw cause;
+        case OutcomeUnknownException cause -> throw cause;
+        default -> throw new IllegalStateException(e.getCause());
+      }
+    } finally {
+      if (!answer.isDone()) {
+        doubts.add(new Doubt(update, answer));
+      }
     }
   }
 
   /** Whether the zone may get DS records, or NS records of its apex, that no query shows yet. */
-  boolean areOfDsOrNs(Name zone, long now) {
-    return any(zone, now, Doubt::isOfDsOrNs);
+  boolean areOfDsOrNs(Name zone) {
+    return of(zone).anyMatch(doubt -> doubt.isOfDsOrNs);
   }
 
-  /**
-   * Whether another key may yet delete what this update adds, without the right to: see {@link
-   * DeletedRecords#areJudgedByWhatIsThere}.
-   */
-  boolean mayDelete(ClientUpdate update, long now) {
-    return any(
-        update.zone(),
-        now,
-        doubt ->
-            !doubt.key.equals(update.key().name())
-                && Arrays.stream(UpdatedNames.digestsOfChanged(update.message()))
-                    .anyMatch(name -> Arrays.binarySearch(doubt.deleted, name) >= 0));
+  /** Whether one of them changes a name that this update changes. */
+  boolean mayUndo(ClientUpdate update) {
+    return !doubts.isEmpty()
+        && of(update.zone())
+            .anyMatch(doubt -> doubt.changesAnyOf(UpdatedNames.digestsOfChanged(update.message())));
   }
 
-  private boolean any(Name zone, long now, Predicate<Doubt> which) {
-    if (doubts.isEmpty()) {
-      return false;
-    }
-    doubts.removeIf(doubt -> doubt.ends - now <= 0);
-    return doubts.stream().filter(doubt -> doubt.zone.equals(zone)).anyMatch(which);
+  private Stream<Doubt> of(Name zone) {
+    return doubts.stream().filter(doubt -> doubt.zone.equals(zone) && !doubt.answer.isDone());
   }
 }

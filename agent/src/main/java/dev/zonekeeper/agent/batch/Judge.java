@@ -69,7 +69,7 @@ final class Judge {
           ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
           : together(updates, timeout);
     } catch (OutcomeUnknownException e) {
-      safeguards.areInDoubt(updates);
+      updates.forEach(safeguards::isApplied);
       throw e;
     }
   }

@@ -55,7 +55,7 @@ final class Safeguards {
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
   private final RareTypes rareTypes = new RareTypes();
-  private final Doubts doubts = new Doubts();
+  private final Doubts doubts;
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
@@ -65,10 +65,12 @@ final class Safeguards {
    */
   Safeguards(
       NamedZones zones,
+      Doubts doubts,
       BiPredicate<Name, Name> hasRights,
       Replies replies,
       Consumer<Name> onRefused) {
     this.zones = zones;
+    this.doubts = doubts;
     this.looks = new ZoneLooks(zones);
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
@@ -86,8 +88,8 @@ final class Safeguards {
    */
   Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
     long arrived = System.nanoTime();
-    if (doubts.mayDelete(update, arrived)) {
-      throw new NotSentException("named may yet apply another key's deletion of one of its names");
+    if (doubts.mayUndo(update)) {
+      throw new NotSentException("named may yet apply an earlier update of one of its names");
     }
     boolean mayBeTooLarge = update.mostChanged() > LargeChanges.MOST;
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
@@ -119,16 +121,7 @@ final class Safeguards {
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
   }
 
-  /**
-   * They went to named as one, which has not answered: it may apply them after later ones were
-   * checked.
-   */
-  void areInDoubt(List<ClientUpdate> updates) {
-    updates.forEach(this::isApplied);
-    doubts.add(updates, added(updates).isConcerned(), System.nanoTime());
-  }
-
-  /** named has taken it. */
+  /** named has taken it, or may have. */
   void isApplied(ClientUpdate update) {
     if (TypesAtNames.mayBeTooMany(update.message())) {
       rareTypes.count(update.zone(), TypesAtNames.addedBy(update.message()).all());
@@ -145,7 +138,7 @@ final class Safeguards {
     try {
       long now = System.nanoTime();
       boolean may =
-          updates.stream().noneMatch(update -> doubts.mayDelete(update, now))
+          updates.stream().noneMatch(doubts::mayUndo)
               && largeChanges.changeFewTogether(updates)
               && !givesDsToNameServer(updates, now)
               && largeRrsets.admit(updates, now);
@@ -165,20 +158,15 @@ final class Safeguards {
     return types.areTooMany();
   }
 
-  private static DsAtNameServer added(List<ClientUpdate> updates) {
-    DsAtNameServer ds = new DsAtNameServer(updates.getFirst().zone());
-    updates.forEach(update -> ds.takeAdded(update.message()));
-    return ds;
-  }
-
   private boolean givesDsToNameServer(List<ClientUpdate> updates, long arrived)
       throws IOException, InterruptedException {
     ClientUpdate first = updates.getFirst();
-    DsAtNameServer ds = added(updates);
+    DsAtNameServer ds = new DsAtNameServer(first.zone());
+    updates.forEach(update -> ds.takeAdded(update.message()));
     if (!ds.isConcerned() || !hasRights.test(first.key().name(), first.zone())) {
       return false;
     }
-    if (doubts.areOfDsOrNs(first.zone(), arrived)) {
+    if (doubts.areOfDsOrNs(first.zone())) {
       throw new IOException("named may yet apply another change of DS or NS records");
     }
     // By its type: in a zone that is not signed, named leaves DS out of an answer for all types.

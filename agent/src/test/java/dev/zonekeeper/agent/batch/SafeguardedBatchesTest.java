@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -117,42 +118,40 @@ class SafeguardedBatchesTest extends WithBatches {
     server.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
     Update ds = new Update(NamedFixture.ZONE);
     ds.add(Updates.name("ns"), Type.DS, 60, "1 8 2 " + "ab".repeat(32));
-    named =
-        (message, timeout) -> {
-          if (sent.size() == 1) {
-            throw new OutcomeUnknownException("named stands still");
-          }
-          return answer(message, Rcode.NOERROR);
-        };
-    assertThatThrownBy(() -> commit(Updates.signed(server)))
-        .isInstanceOf(OutcomeUnknownException.class);
+    leaveInDoubt(Updates.signed(server));
 
     assertThatThrownBy(() -> commit(Updates.signed(ds))).isInstanceOf(NotSentException.class);
     assertThat(read(commit(Updates.adding("a"))).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
-  /** named may find nothing there, so ask for no right, and delete a moment later. */
+  /**
+   * It would undo the later one; for a name that it finds empty named asks for no right, either.
+   */
   @Test
-  void nobody_else_adds_to_a_name_whose_deletion_is_in_doubt() throws Exception {
-    named =
-        (message, timeout) -> {
-          if (sent.size() == 1) {
-            throw new OutcomeUnknownException("named stands still");
-          }
-          return answer(message, Rcode.NOERROR);
-        };
-    Update deletion = new Update(NamedFixture.ZONE);
-    deletion.delete(Updates.name("X"));
-    deletion.setTSIG(Updates.OTHER_KEY.tsig());
-    assertThatThrownBy(() -> commit(deletion.toWire(65_535)))
-        .isInstanceOf(OutcomeUnknownException.class);
+  void a_name_is_not_changed_until_named_has_answered_an_earlier_update_of_it() throws Exception {
+    leaveInDoubt(Updates.deleting("X"));
+    FutureTask<byte[]> first = start(Updates.adding("first"));
+    FutureTask<byte[]> same = start(Updates.adding("x"));
+    FutureTask<byte[]> other = start(Updates.adding("y"));
 
-    List<FutureTask<byte[]>> answers =
-        atOnce(List.of(Updates.adding("first"), Updates.adding("x"), Updates.adding("y")));
+    assertThatThrownBy(same::get).hasCauseInstanceOf(NotSentException.class);
+    assertThat(read(first.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(read(other.get()).getRcode()).isEqualTo(Rcode.NOERROR);
 
-    assertThatThrownBy(answers.get(1)::get).hasCauseInstanceOf(NotSentException.class);
-    assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
-    assertThat(read(commit(deletion.toWire(65_535))).getRcode()).isEqualTo(Rcode.NOERROR);
+    gate.open();
+
+    await()
+        .ignoreException(NotSentException.class)
+        .until(() -> read(commit(Updates.adding("x"))).getRcode() == Rcode.NOERROR);
+  }
+
+  /** named keeps it until the gate opens. */
+  private void leaveInDoubt(byte[] update) {
+    gate.hold(update);
+    await()
+        .untilAsserted(() ->
+            assertThatThrownBy(start(update, Duration.ofMillis(50))::get)
+                .hasCauseInstanceOf(OutcomeUnknownException.class));
   }
 
   private static byte[] addingOfType(int type) throws IOException {

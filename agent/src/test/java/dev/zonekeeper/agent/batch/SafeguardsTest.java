@@ -22,7 +22,11 @@ class SafeguardsTest {
   private final Soa zone = new Soa();
   private final Safeguards safeguards =
       new Safeguards(
-          zone, (_, _) -> true, new Replies(() -> Updates.RING, Clock.systemUTC()), _ -> {});
+          zone,
+          new Doubts((message, _) -> message),
+          (_, _) -> true,
+          new Replies(() -> Updates.RING, Clock.systemUTC()),
+          _ -> {});
 
   @Test
   void a_small_zone_is_transferred_instead_as_often_as_it_takes() throws Exception {

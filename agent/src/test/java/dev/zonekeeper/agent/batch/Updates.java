@@ -28,8 +28,7 @@ final class Updates {
   static final Set<Thread.State> WAITS = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
   static final TsigKey KEY = TsigKey.generate("user", new SecureRandom());
-  static final TsigKey OTHER_KEY = TsigKey.generate("other", new SecureRandom());
-  static final KeyRing RING = KeyRing.of(List.of(KEY, OTHER_KEY));
+  static final KeyRing RING = KeyRing.of(List.of(KEY));
 
   private Updates() {}
 
