@@ -58,7 +58,7 @@ data:
     # Checks the zones in this folder. The file of a zone has its name. A new one begins with what you have put on the
     # volume, or else into the ConfigMap.
     check() {
-      find . -name '*.jnl' -empty -delete # named was killed as it made it
+      find . \( -name '*.jnl' -o -name '*.jbk' \) -empty -delete # named was killed as it made it
       for zone in $(named-checkconf -l /etc/cold/named.conf | cut -d ' ' -f 1 | tr A-Z a-z | sed 's/[.]$//'); do
         [[ ! -e $zone && ! -e $zone.jnl ]] || continue
         if own=$(grep -Fx -e "$zone" -e "$zone.jnl" <<<"$all"); then
@@ -86,6 +86,10 @@ data:
     if [ -n "$elsewhere" ]; then
       echo "$elsewhere"
       echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind" >&2
+      exit 1
+    fi
+    if named-checkconf -px /etc/cold/named.conf | tr -d '"' | grep -E '^\s*(dnssec-policy|inline-signing) ' | grep -Ev ' (none|no);'; then
+      echo "this example signs no zones: a new leader could not check the signed files before it takes over" >&2
       exit 1
     fi
     look

@@ -200,10 +200,11 @@ final class ColdStandbyTest {
     new Leader(1).serving().close();
     Files.createFile(volume.resolve("term-1/tmp-EIqjlGxb7b"));
     Files.createFile(volume.resolve("term-1/example.com.jnw"));
+    Files.createFile(volume.resolve("term-1/example.com.jbk"));
 
     new Leader(2).serving().close();
 
-    assertThat(volume.resolve("term-2")).isDirectoryNotContaining("glob:**/{tmp-*,*.jnw}");
+    assertThat(volume.resolve("term-2")).isDirectoryNotContaining("glob:**/{tmp-*,*.jnw,*.jbk}");
   }
 
   @Test
@@ -266,6 +267,14 @@ final class ColdStandbyTest {
             .replace("type primary;", "type primary; journal \"other\";"));
 
     assertThat(trial().expect(1).out()).contains("journal");
+  }
+
+  @Test
+  void nor_with_a_zone_that_named_would_sign() throws IOException {
+    String conf = files.get("named.conf").asText();
+    files.put("named.conf", conf.replace("max-zone-ttl 2147483647;", "dnssec-policy default;"));
+
+    assertThat(trial().expect(1).err()).contains("signs no zones");
   }
 
   @Test
