@@ -79,13 +79,14 @@ data:
     elsewhere=$(named-checkconf -px /etc/cold/named.conf | tr -d '";' | while read -r word value _; do
       case $word in
         zone) zone=${value%.} ;;
-        file) [[ -z ${zone:-} || $value = "${zone,,}" ]] || echo "$word $value" ;;
+        file) [[ -z ${zone:-} || ( $value = "${zone,,}" && ! $value =~ [.]j(nl|nw|bk)$ ) ]] || echo "$word $value" ;;
         journal | directory) echo "$word $value" ;;
       esac
     done)
     if [ -n "$elsewhere" ]; then
       echo "$elsewhere"
-      echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind" >&2
+      echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind;" \
+        "and no NAME ends as that of a journal does" >&2
       exit 1
     fi
     if named-checkconf -px /etc/cold/named.conf | tr -d '"' | grep -E '^\s*(dnssec-policy|inline-signing) ' | grep -Ev ' (none|no);'; then

@@ -269,6 +269,15 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).out()).contains("journal");
   }
 
+  /** The next leader would delete it. */
+  @Test
+  void nor_with_a_zone_whose_file_would_pass_for_half_a_journal() throws IOException {
+    configure("zone home.jnw { type primary; file \"home.jnw\"; };");
+    files.set("home.jnw", files.get("example.com"));
+
+    assertThat(trial().expect(1).out()).contains("file home.jnw");
+  }
+
   @Test
   void nor_with_a_zone_that_named_would_sign() throws IOException {
     String conf = files.get("named.conf").asText();
