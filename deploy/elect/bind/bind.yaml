@@ -75,6 +75,10 @@ data:
     . /mnt/wanted/zones
     find /mnt/kept /mnt/trial -mindepth 1 -delete
     cp /mnt/wanted/* /mnt/kept
+    if grep -l --exclude=try /mnt/wanted /etc/cold/*; then
+      echo "named finds the files of the ConfigMap in /etc/cold; only this trial has /mnt" >&2
+      exit 1
+    fi
     cd /mnt/trial
     elsewhere=$(named-checkconf -px /etc/cold/named.conf | tr -d '";' | while read -r word value _; do
       case $word in

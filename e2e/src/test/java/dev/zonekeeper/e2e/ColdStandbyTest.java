@@ -269,6 +269,14 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).out()).contains("journal");
   }
 
+  @Test
+  void nor_with_a_file_that_only_the_trial_can_read() throws IOException {
+    files.put("more.conf", "");
+    configure("include \"/mnt/wanted/more.conf\";");
+
+    assertThat(trial().expect(1).err()).contains("only this trial");
+  }
+
   /** The next leader would delete it. */
   @Test
   void nor_with_a_zone_whose_file_would_pass_for_half_a_journal() throws IOException {
