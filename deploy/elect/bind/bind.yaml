@@ -75,7 +75,7 @@ data:
     . /mnt/wanted/zones
     find /mnt/kept /mnt/trial -mindepth 1 -delete
     cp /mnt/wanted/* /mnt/kept
-    if grep -l --exclude=try /mnt/wanted /etc/cold/*; then
+    if grep -El --exclude=try '/mnt/(wanted|kept|trial)' /etc/cold/*; then
       echo "named finds the files of the ConfigMap in /etc/cold; only this trial has /mnt" >&2
       exit 1
     fi

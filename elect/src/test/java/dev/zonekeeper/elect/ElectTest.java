@@ -402,6 +402,20 @@ class ElectTest {
     assertThat(a.exit(20)).isNotEmpty();
   }
 
+  @Test
+  void what_the_environment_tells_shells_does_not_keep_a_replica_from_handing_over()
+      throws Exception {
+    Map<String, String> forShells =
+        Map.of("FUNCNEST", "2", "SHELLOPTS", "noglob", "BASH_FUNC_kill%%", "() { :; }");
+    Replica a = start("a", forShells);
+    awaitStory("a leads 2");
+    start("b");
+
+    Replica.signal(a.shell(), "TERM");
+
+    awaitStory("a ends\nb leads 3");
+  }
+
   /** As some supervisors start their programs. */
   @Test
   void without_any_input_and_output_the_exit_code_is_the_programs() throws Exception {
