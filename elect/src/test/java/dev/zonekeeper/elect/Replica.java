@@ -111,8 +111,9 @@ public final class Replica implements AutoCloseable {
   @Override
   public void close() {
     if (shell.isAlive()) {
-      shell.children().forEach(ProcessHandle::destroyForcibly);
+      List<ProcessHandle> all = shell.descendants().toList();
       shell.destroyForcibly().onExit().join();
+      all.forEach(ProcessHandle::destroyForcibly);
     }
   }
 }

@@ -15,15 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
 
 /**
@@ -31,11 +27,6 @@ import org.xbill.DNS.Name;
  * election whom commits wait for, and telling it who lags, who has caught up and who is covered.
  */
 public final class CommitDesk implements Commits {
-  private static final Logger LOG = LoggerFactory.getLogger(CommitDesk.class);
-
-  private static final int RAISED_AT_A_TIME = 4;
-  private static final Duration RAISE_AGAIN = Duration.ofMillis(500);
-
   /** After so many in one epoch named will not raise the catalog later, either. */
   private static final int REFUSALS = 5;
 
@@ -82,6 +73,7 @@ public final class CommitDesk implements Commits {
   private final Map<String, Places> places = new ConcurrentHashMap<>();
   private final Map<String, Rests> rests = new ConcurrentHashMap<>();
   private final Admissions admissions;
+  private final Raiser raiser;
   private final Room room = Room.ofHeap();
   private final Room roomForMissed = Room.ofHeap();
 
@@ -99,9 +91,6 @@ public final class CommitDesk implements Commits {
 
   /** They confirm again, and count as lagging until they have that catalog. */
   private final Set<MemberId> respond = new HashSet<>();
-
-  /** How often named has refused to raise a zone into this epoch. */
-  private final Map<ZoneCommitter, Integer> refusals = new HashMap<>();
 
   /** How many zones have been made until now. */
   private final AtomicInteger begun = new AtomicInteger();
@@ -126,6 +115,7 @@ public final class CommitDesk implements Commits {
     this.events = events;
     this.onCommitted = onCommitted;
     this.admissions = new Admissions(zones, events);
+    this.raiser = new Raiser(settings.waitLimit(), this::isPresent, this::refused);
   }
 
   /**
@@ -133,7 +123,7 @@ public final class CommitDesk implements Commits {
    */
   public synchronized void open(long newEpoch) {
     epoch = Optional.of(newEpoch);
-    refusals.clear();
+    raiser.forgetRefusals();
     admits &= whoHolds.isEmpty(); // who lags is found out anew
     // The catalog first: updates of all others wait for it.
     List<ZoneCommitter> all = new ArrayList<>(zones.values());
@@ -273,7 +263,7 @@ public final class CommitDesk implements Commits {
    */
   public synchronized Set<Name> giveUpRefused() {
     Set<Name> given = new HashSet<>();
-    for (ZoneCommitter zone : List.copyOf(refusals.keySet())) {
+    for (ZoneCommitter zone : raiser.refused()) {
       if (isInTheWay(zone) && zone.closeIfNotRaised()) {
         given.add(zone.zone());
         hidden = union(hidden, given);
@@ -307,12 +297,12 @@ public final class CommitDesk implements Commits {
 
   /** What named has refused until now says nothing of the zones: the disk is full. */
   public synchronized void forgetRefusals() {
-    refusals.clear();
+    raiser.forgetRefusals();
   }
 
-  private boolean isInTheWay(ZoneCommitter zone) {
-    return refusals.getOrDefault(zone, 0) >= REFUSALS_OF_A_ZONE
-        && zone.equals(zones.get(zone.zone()))
+  private synchronized boolean isInTheWay(ZoneCommitter zone) {
+    return raiser.refusalsOf(zone) >= REFUSALS_OF_A_ZONE
+        && isPresent(zone)
         && !zone.zone().equals(ZoneSpec.CATALOG)
         && !zone.isBeingMade()
         && admissions.isAnybodyOutside();
@@ -365,11 +355,7 @@ public final class CommitDesk implements Commits {
   /** named has all zones: those that are new are raised into the epoch. */
   public synchronized void raiseNew() {
     if (epoch.isPresent()) {
-      List<ZoneCommitter> left =
-          zones.values().stream().filter(zone -> zone.head().isEmpty()).toList();
-      if (!left.isEmpty()) {
-        raiseInBackground(left);
-      }
+      raiseInBackground(zones.values().stream().filter(zone -> zone.head().isEmpty()).toList());
     }
   }
 
@@ -567,59 +553,21 @@ public final class CommitDesk implements Commits {
 
   private void raiseInBackground(Collection<ZoneCommitter> which) {
     long forEpoch = epoch.orElseThrow();
-    Queue<ZoneCommitter> left = new ConcurrentLinkedQueue<>(which);
-    for (int i = 0; i < RAISED_AT_A_TIME; i++) {
-      Thread.ofVirtual().name("raise-" + forEpoch).start(() -> raiseAll(forEpoch, left));
-    }
-  }
-
-  /**
-   * A few zones at a time, so that clients' updates have the way free; those that cannot be raised
-   * now again and again, as no member is let in before it holds all zones.
-   */
-  private void raiseAll(long forEpoch, Queue<ZoneCommitter> left) {
-    try {
-      ZoneCommitter zone = left.poll();
-      while (zone != null && isOpen(forEpoch)) {
-        if (zone.equals(zones.get(zone.zone())) && !raise(zone)) {
-          left.add(zone);
-          Thread.sleep(RAISE_AGAIN);
-        }
-        zone = left.poll();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    raiser.raise(which, () -> isOpen(forEpoch));
   }
 
   private synchronized boolean isOpen(long forEpoch) {
     return epoch.equals(Optional.of(forEpoch));
   }
 
-  private boolean raise(ZoneCommitter zone) throws InterruptedException {
-    try {
-      zone.raise(System.nanoTime() + settings.waitLimit().toNanos());
-      zone.changedByItself();
-      return true;
-    } catch (NotCommittedException e) {
-      LOG.info("zone {} is not raised yet: {}", zone.zone(), e.getMessage());
-      if (e.getCause() instanceof SerialRefusedException) {
-        refused(zone);
-      }
-      return false;
-    }
+  private boolean isPresent(ZoneCommitter zone) {
+    return zone.equals(zones.get(zone.zone()));
   }
 
   private void refused(ZoneCommitter zone) {
-    int times;
-    boolean isInTheWay;
-    synchronized (this) {
-      times = refusals.merge(zone, 1, Integer::sum);
-      isInTheWay = isInTheWay(zone);
-    }
-    if (isInTheWay) {
+    if (isInTheWay(zone)) {
       events.zoneIsRefused();
-    } else if (times >= REFUSALS && zone.zone().equals(ZoneSpec.CATALOG)) {
+    } else if (zone.zone().equals(ZoneSpec.CATALOG) && raiser.refusalsOf(zone) >= REFUSALS) {
       events.catalogIsRefused();
     }
   }
