@@ -12,6 +12,7 @@ import org.xbill.DNS.Name;
 public final class FakeCommits implements Commits {
 
   private boolean held;
+  private boolean othersPass;
   private Optional<String> failure = Optional.empty();
   private Optional<String> refusal = Optional.empty();
   private Optional<Name> staticZone = Optional.empty();
@@ -25,6 +26,11 @@ public final class FakeCommits implements Commits {
   /** From now on nothing is committed. */
   public synchronized void hold() {
     held = true;
+  }
+
+  /** Who waits now hears of his commit after those that come. */
+  synchronized void letOthersPass() {
+    othersPass = true;
   }
 
   /** All is committed. */
@@ -143,9 +149,10 @@ public final class FakeCommits implements Commits {
   }
 
   private synchronized void awaitRelease() throws NotCommittedException, InterruptedException {
+    boolean passes = othersPass;
     waiting++;
     try {
-      while (held && failure.isEmpty()) {
+      while (held && !passes && failure.isEmpty()) {
         wait();
       }
     } finally {

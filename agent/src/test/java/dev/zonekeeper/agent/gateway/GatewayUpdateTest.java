@@ -524,6 +524,27 @@ class GatewayUpdateTest {
     assertThat(leader.named.received()).hasSize(2);
   }
 
+  @Test
+  void whichCopyIsOutdatedGoesByTheOrderAtNamedAndNotByThatOfTheAnswers() throws Exception {
+    Member leader = scene.leader(patient());
+    Client slow = scene.udp(leader);
+    Client quick = scene.udp(leader);
+    byte[] first = signed(update(7));
+    Message sameName = update(8);
+    sameName.addRecord(Wire.address("host7"), Section.AUTHORITY);
+    byte[] second = signed(sameName);
+    leader.commits.hold();
+    slow.send(first);
+    await().until(() -> leader.commits.waiting() == 1);
+    leader.commits.letOthersPass();
+    quick.ask(second);
+    leader.commits.release();
+    slow.receive();
+
+    assertThat(rcode(slow.ask(first))).isEqualTo(Rcode.SERVFAIL);
+    assertThat(rcode(quick.ask(second))).isEqualTo(Rcode.NOERROR);
+  }
+
   /**
    * A client that heard nothing may have sent the same elsewhere, and others may have come since.
    */
