@@ -5,7 +5,9 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * {@code /readyz/leader} over HTTP: 200 where the program leads, 503 elsewhere, with the reason. A
@@ -13,6 +15,9 @@ import java.util.concurrent.Executors;
  * once this replica takes part.
  */
 final class Probes implements AutoCloseable {
+  /** Each that is being read takes some 100 KiB of a small heap; the others wait. */
+  private static final int AT_A_TIME = 16;
+
   private final HttpServer server;
 
   private Probes(HttpServer server) {
@@ -20,7 +25,7 @@ final class Probes implements AutoCloseable {
   }
 
   static Probes start(InetSocketAddress at, Candidate candidate) throws IOException {
-    HttpServer server = HttpServer.create(at, 16);
+    HttpServer server = HttpServer.create(at, 512);
     server.createContext(
         "/readyz/leader",
         exchange -> {
@@ -31,13 +36,18 @@ final class Probes implements AutoCloseable {
         "/readyz/candidate",
         exchange -> answer(exchange, candidate.takesPart(), candidate.standing().why()));
     // One that asks and says no more must not keep the others waiting.
-    server.setExecutor(Executors.newCachedThreadPool());
+    ThreadPoolExecutor threads =
+        new ThreadPoolExecutor(
+            AT_A_TIME, AT_A_TIME, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+    threads.allowCoreThreadTimeOut(true);
+    server.setExecutor(threads);
     server.start();
     return new Probes(server);
   }
 
   private static void answer(HttpExchange exchange, boolean isSo, String why) throws IOException {
     try (exchange) {
+      exchange.getResponseHeaders().set("Connection", "close"); // an idle one keeps its buffers
       if (!exchange.getRequestURI().getPath().equals(exchange.getHttpContext().getPath())) {
         exchange.sendResponseHeaders(404, -1);
         return;

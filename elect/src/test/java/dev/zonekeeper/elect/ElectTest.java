@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +118,43 @@ class ElectTest {
     awaitStory("a ends\nb leads 3");
     assertThat(a.exit(20)).as("the program's exit code").isEqualTo(Optional.of(7));
     await().atMost(SOON).until(() -> ask(http, "leader") == 200);
+  }
+
+  @Test
+  void requests_that_never_end_do_not_end_a_replica() throws Exception {
+    String http = freeAddress();
+    start("a", "--http", http);
+    awaitStory("a leads");
+    URI at = URI.create("http://" + http);
+    String headers =
+        IntStream.range(0, 170).mapToObj("a%d: b\r\n"::formatted).collect(Collectors.joining());
+    String request = "POST /readyz/leader HTTP/1.1\r\nContent-Length: 9\r\n" + headers + "\r\n";
+
+    List<Socket> clients = new ArrayList<>();
+    try {
+      for (int i = 0; i < 480; i++) {
+        clients.add(new Socket(at.getHost(), at.getPort()));
+        clients.getLast().getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      }
+      clients.forEach(ElectTest::awaitEnd);
+    } finally {
+      for (Socket client : clients) {
+        client.close();
+      }
+    }
+
+    assertThat(ask(http, "leader")).isEqualTo(200);
+  }
+
+  private static void awaitEnd(Socket client) {
+    try {
+      client.setSoTimeout((int) SOON.toMillis());
+      client.getInputStream().readAllBytes();
+    } catch (SocketException reset) {
+      // the server has not read all
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Not on 127.0.0.1, where any connection of another test may take the port meanwhile. */

@@ -31,6 +31,9 @@ public final class Replica implements AutoCloseable {
         -XX:+UseSerialGC
         -XX:TieredStopAtLevel=1
         -Xshare:auto
+        -Xmx32m
+        -Dsun.net.httpserver.maxReqTime=5
+        -XX:+ExitOnOutOfMemoryError
         -cp
         "%s"
         dev.zonekeeper.elect.Main
