@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -274,6 +275,24 @@ class DnsPoolTest {
       }
       assertThat(notSent).hasPositiveValue();
       assertThat(unknown).hasPositiveValue();
+    }
+  }
+
+  @Test
+  void whatHasNotArrivedWhenItIsGivenUpNeverDoes() throws Exception {
+    try (ServerSocket deaf = new ServerSocket()) {
+      deaf.setReceiveBufferSize(1024);
+      deaf.bind(LOOPBACK);
+      DnsPool pool =
+          pool((InetSocketAddress) deaf.getLocalSocketAddress(), limits(1, 1), Optional.empty());
+
+      assertThatThrownBy(() -> pool.exchange(query(1, 10_000), Duration.ofSeconds(2)))
+          .isInstanceOf(OutcomeUnknownException.class);
+
+      try (Socket late = deaf.accept()) {
+        assertThatThrownBy(() -> TcpFrames.read(late.getInputStream()))
+            .isInstanceOf(SocketException.class);
+      }
     }
   }
 
