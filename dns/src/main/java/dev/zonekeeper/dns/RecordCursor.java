@@ -1,5 +1,6 @@
 package dev.zonekeeper.dns;
 
+import java.nio.charset.StandardCharsets;
 import org.xbill.DNS.Name;
 
 /**
@@ -103,6 +104,11 @@ final class RecordCursor {
   /** The same as octets. */
   byte[] ownerOctets() {
     return Wire.octetsOfName(message, start);
+  }
+
+  /** What all records of an RRset have in common at named: the TTL, and the owner's letters. */
+  String form() {
+    return ttl() + " " + new String(ownerOctets(), StandardCharsets.ISO_8859_1);
   }
 
   boolean ownedByRoot() {

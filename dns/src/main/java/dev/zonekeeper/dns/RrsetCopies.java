@@ -12,7 +12,8 @@ import org.xbill.DNS.Type;
 
 /**
  * The memory that an UPDATE takes {@code named} for large RRsets. It copies an RRset for each
- * record that it adds or deletes there, and keeps all copies until the update is done. When it
+ * record that it adds or deletes there, and keeps all copies until the update is done; for one that
+ * comes with another TTL, or its owner in other letters, it deletes and adds all others. When it
  * replays the journal it copies once for each run of such records, and keeps all until the
  * journal's end.
  */
@@ -41,10 +42,20 @@ public final class RrsetCopies {
    */
   public record Octets(long now, long replayed) {}
 
-  private record Change(Rrset rrset, boolean adds, int octets) {}
+  private record Change(Rrset rrset, boolean adds, int octets, String form) {}
+
+  /** What an RRset has, and {@linkplain RecordCursor#form in which form}. */
+  private record Content(int octets, int records, String form) {
+    static final Content NONE = new Content(0, 0, "");
+    static final Content LARGEST = new Content(Wire.MAX_MESSAGE, UpdateExtent.MOST_OF_A_TYPE, "");
+
+    Content with(int more, String newForm) {
+      return new Content(octets + more, records + 1, newForm);
+    }
+  }
 
   private final List<Change> changes = new ArrayList<>();
-  private final Map<Rrset, Integer> sizes = new TreeMap<>();
+  private final Map<Rrset, Content> contents = new TreeMap<>();
 
   /** For updates that are applied as one, to a zone of which nothing is known yet. */
   public RrsetCopies(List<byte[]> updates) {
@@ -54,8 +65,9 @@ public final class RrsetCopies {
         Name owner = mayCopyMuch(record) ? record.owner() : null;
         if (owner != null) {
           Rrset rrset = new Rrset(owner, record.type());
-          changes.add(new Change(rrset, record.dclass() == DClass.IN, octets(update, record)));
-          sizes.put(rrset, 0);
+          boolean adds = record.dclass() == DClass.IN;
+          changes.add(new Change(rrset, adds, octets(update, record), record.form()));
+          contents.put(rrset, Content.NONE);
         }
       }
     }
@@ -79,7 +91,7 @@ public final class RrsetCopies {
 
   /** Those whose size matters. */
   public List<Rrset> rrsets() {
-    return List.copyOf(sizes.keySet());
+    return List.copyOf(contents.keySet());
   }
 
   /**
@@ -92,18 +104,18 @@ public final class RrsetCopies {
       assumeLargest(rrset);
       return true;
     }
-    int size = 0;
+    Content content = Content.NONE;
     RecordCursor record = new RecordCursor(answer);
     while (record.next() && record.section() != RecordCursor.ADDITIONAL) {
       if (record.type() == Type.DNAME) {
         return false;
       }
       if (record.type() == rrset.type && rrset.owner.equals(record.owner())) {
-        size += octets(answer, record);
+        content = content.with(octets(answer, record), record.form());
       }
     }
-    sizes.put(rrset, size);
-    return size > 0 || Wire.isAuthoritative(answer);
+    contents.put(rrset, content);
+    return content.octets > 0 || Wire.isAuthoritative(answer);
   }
 
   /** Takes in what a message of the zone's transfer has of RRsets of which no answer tells. */
@@ -112,14 +124,14 @@ public final class RrsetCopies {
     while (record.next() && record.section() == RecordCursor.ANSWER) {
       Rrset rrset = new Rrset(record.owner(), record.type());
       if (rrset.owner != null && hidden.contains(rrset)) {
-        sizes.merge(rrset, octets(message, record), Integer::sum);
+        contents.put(rrset, contents.get(rrset).with(octets(message, record), record.form()));
       }
     }
   }
 
   /** Counts an RRset as if it filled a message. */
   public void assumeLargest(Rrset rrset) {
-    sizes.put(rrset, Wire.MAX_MESSAGE);
+    contents.put(rrset, Content.LARGEST);
   }
 
   /**
@@ -127,19 +139,21 @@ public final class RrsetCopies {
    * may find nothing, and what is deleted and added again is not in the journal.
    */
   public Octets octets() {
-    Map<Rrset, Integer> grown = new TreeMap<>(sizes);
+    Map<Rrset, Content> grown = new TreeMap<>(contents);
     long now = 0;
     long replayed = 0;
     Change last = null;
     for (Change change : changes) {
-      int size = grown.get(change.rrset);
+      Content content = grown.get(change.rrset);
+      long size = content.octets;
       if (size > SMALL) {
         boolean goesOn =
             last != null && last.adds == change.adds && last.rrset.equals(change.rrset);
-        now += size;
+        boolean writesAllAnew = change.adds && !change.form.equals(content.form);
+        now += writesAllAnew ? size * (content.records + 1) : size;
         replayed += goesOn ? 0 : size;
       }
-      grown.put(change.rrset, change.adds ? size + change.octets : size);
+      grown.put(change.rrset, change.adds ? content.with(change.octets, change.form) : content);
       last = change;
     }
     return new Octets(now, replayed);

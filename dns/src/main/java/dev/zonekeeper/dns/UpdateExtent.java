@@ -1,6 +1,5 @@
 package dev.zonekeeper.dns;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,10 +14,12 @@ import org.xbill.DNS.Type;
  * How many records {@code named} takes out of a zone and puts into it for an UPDATE (RFC 2136
  * section 3.4.2). That may be many more than the message has: one of its records deletes an RRset,
  * or all of a name; and one that comes with another TTL, or with its owner in other letters, has
- * all of its RRset written anew; and the DS records of a name go with its last NS record.
+ * all of its RRset written anew; and at the end the DS records of a name go, if it has no NS record
+ * left.
  *
  * <p>To delete PTR or SRV records, or all of a name, {@code named} asks the policy about each
- * record that was there before the update, however often that is said: so those count each time.
+ * record that was there before the update, however often that is said: so those count each time. So
+ * does any deletion at the apex, where {@code named} passes over some (section 3.4.2.3).
  */
 public final class UpdateExtent {
   /** {@code max-records-per-type} of BIND, since 9.18.28. */
@@ -35,15 +36,17 @@ public final class UpdateExtent {
    */
   private UpdateExtent(byte[] update, int ofType, int others) {
     this.update = update;
+    Name apex = Wire.name(update, Wire.HEADER);
     RecordCursor change = new RecordCursor(update);
     while (change.next()) {
       Name owner = change.section() == RecordCursor.AUTHORITY ? change.owner() : null;
       if (owner != null) {
-        Node node = nodes.computeIfAbsent(owner, name -> new Node(others));
+        Node node = nodes.computeIfAbsent(owner, name -> new Node(others, name.equals(apex)));
         if (change.type() != Type.ANY) {
           node.rrsets.computeIfAbsent(change.type(), type -> new Rrset(ofType));
         }
-        if (endsDelegation(change)) {
+        if (change.type() == Type.NS && change.dclass() != DClass.IN) {
+          node.mayEndDelegation = true;
           node.rrsets.computeIfAbsent(Type.DS, type -> new Rrset(ofType));
         }
       }
@@ -102,7 +105,7 @@ public final class UpdateExtent {
       Name owner = record.owner();
       Node node = owner == null ? null : nodes.get(owner);
       if (node != null) {
-        node.has(record.type(), form(record));
+        node.has(record.type(), record.form());
       }
     }
   }
@@ -125,22 +128,15 @@ public final class UpdateExtent {
             switch (change.dclass()) {
               case DClass.ANY -> node.delete(change.type());
               case DClass.NONE -> 1;
-              default -> node.add(change.type(), form(change));
+              default -> node.add(change.type(), change.form());
             });
-        if (endsDelegation(change)) {
-          changed.accept(owner, node.rrsets.get(Type.DS).clear());
-        }
       }
     }
-  }
-
-  private static boolean endsDelegation(RecordCursor change) {
-    return change.type() == Type.NS && change.dclass() != DClass.IN;
-  }
-
-  /** What all records of an RRset have in common. */
-  private static String form(RecordCursor record) {
-    return record.ttl() + " " + new String(record.ownerOctets(), StandardCharsets.ISO_8859_1);
+    nodes.forEach((owner, node) -> {
+      if (node.mayEndDelegation) {
+        changed.accept(owner, node.rrsets.get(Type.DS).records);
+      }
+    });
   }
 
   /** What a name has. */
@@ -148,12 +144,15 @@ public final class UpdateExtent {
     /** Of the types that the update names. */
     private final Map<Integer, Rrset> rrsets = new HashMap<>();
 
+    private final boolean isApex;
+    private boolean mayEndDelegation;
     private int others;
 
     /** Of all types, before the update. */
     private int before;
 
-    Node(int others) {
+    Node(int others, boolean isApex) {
+      this.isApex = isApex;
       this.others = others;
       this.before = others;
     }
@@ -175,13 +174,17 @@ public final class UpdateExtent {
         return Math.max(clear(), Math.min(before, MOST_OF_A_NAME));
       }
       Rrset rrset = rrsets.get(type);
-      return Math.max(rrset.clear(), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
+      return Math.max(clear(rrset), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
     }
 
     private int clear() {
-      int gone = others + rrsets.values().stream().mapToInt(Rrset::clear).sum();
+      int gone = others + rrsets.values().stream().mapToInt(this::clear).sum();
       others = 0;
       return Math.min(gone, MOST_OF_A_NAME);
+    }
+
+    private int clear(Rrset rrset) {
+      return isApex ? rrset.records : rrset.clear();
     }
 
     int add(int type, String form) {

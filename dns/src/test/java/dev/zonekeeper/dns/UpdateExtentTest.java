@@ -80,6 +80,31 @@ class UpdateExtentTest {
     assertThat(records()).isEqualTo(4);
   }
 
+  /** It may not be the last one, and they stay until the end. */
+  @Test
+  void but_they_are_still_there_for_what_comes_after_it() {
+    for (int tag = 0; tag < 3; tag++) {
+      has(new DSRecord(HOST, DClass.IN, 60, tag, 13, 2, new byte[32]));
+    }
+
+    update.delete(new NSRecord(HOST, DClass.IN, 60, name("ns")));
+    update.add(new DSRecord(HOST, DClass.IN, 61, 7, 13, 2, new byte[32]));
+
+    assertThat(records()).isEqualTo(1 + 1 + 2 * 3 + 4);
+  }
+
+  @Test
+  void nor_are_the_name_servers_of_the_apex_gone_when_they_are_deleted() {
+    for (int i = 0; i < 3; i++) {
+      has(new NSRecord(Samples.ZONE, DClass.IN, 60, name("ns" + i)));
+    }
+
+    update.delete(Samples.ZONE);
+    update.add(new NSRecord(Samples.ZONE, DClass.IN, 61, name("ns")));
+
+    assertThat(records()).isEqualTo(3 + 1 + 2 * 3);
+  }
+
   /** All others are taken out, and put in again. */
   @Test
   void a_record_with_another_ttl_counts_with_all_its_rrset_each_time() {

@@ -78,6 +78,19 @@ class LargeRrsetsTest {
   }
 
   @Test
+  void a_record_with_another_ttl_has_all_others_deleted_and_added() throws Exception {
+    Update same = new Update(Updates.name("z"));
+    Update inTurn = new Update(Updates.name("z"));
+    for (int i = 0; i < MANY; i++) {
+      same.add(new TXTRecord(LARGE.getName(), DClass.IN, 60, "t" + i));
+      inTurn.add(new TXTRecord(LARGE.getName(), DClass.IN, 60 + i % 2, "t" + i));
+    }
+
+    assertThat(admits(Updates.signed(same), 0)).isTrue();
+    assertThat(admits(Updates.signed(inTurn), 0)).isFalse();
+  }
+
+  @Test
   void names_count_as_they_are_without_compression() throws Exception {
     String tail = ("." + "x".repeat(55)).repeat(4);
     Name owner = Updates.name("large");
