@@ -8,6 +8,7 @@ import dev.zonekeeper.agent.named.LoadErrors;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
+import dev.zonekeeper.agent.named.NamedLog;
 import dev.zonekeeper.agent.named.Refused;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
@@ -74,6 +75,7 @@ final class NamedKeeper {
   private volatile Set<Name> answered;
   private volatile boolean healthy;
   private volatile boolean stopping;
+  private volatile boolean hasStuckJournal;
 
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
@@ -98,6 +100,7 @@ final class NamedKeeper {
   void start() throws IOException, BadConfiguration, NamedFailure, InterruptedException {
     server.onExit(this::exited);
     server.log().onLine(errors::accept);
+    server.log().onLine(this::look);
     server.apply(role, plan.serving());
     server.start();
     healthy = true;
@@ -118,6 +121,11 @@ final class NamedKeeper {
         continue;
       }
       clock.look(System.currentTimeMillis(), System.nanoTime());
+      if (hasStuckJournal) {
+        LOG.warn("killing named, which cannot go on with the journal of a zone");
+        server.kill();
+        continue;
+      }
       if (role == ZoneRole.SECONDARY && fetchesNothing.getAsBoolean()) {
         LOG.warn("killing named, which is told of changes and asks for none");
         server.kill();
@@ -135,6 +143,13 @@ final class NamedKeeper {
           killLater();
         }
       }
+    }
+  }
+
+  /** A follower's named helps itself, by a full transfer. */
+  private void look(NamedLog.Line line) {
+    if (role == ZoneRole.PRIMARY && line.tellsOfAStuckJournal()) {
+      hasStuckJournal = true;
     }
   }
 
@@ -359,6 +374,7 @@ final class NamedKeeper {
     while (!stopping) {
       Thread.sleep(pause);
       try {
+        hasStuckJournal = false;
         server.start();
         setHealthy(true);
         listener.restarted();

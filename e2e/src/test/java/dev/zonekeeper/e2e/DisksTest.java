@@ -9,6 +9,7 @@ import dev.zonekeeper.cluster.lease.LeaseJson;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -16,6 +17,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -216,6 +220,37 @@ final class DisksTest {
       }
     }
     return files;
+  }
+
+  /** Of the two for an update the second: the journal has it then, and named's memory has not. */
+  @Test
+  void an_fsync_that_fails_at_the_leader(@TempDir Path folder) throws IOException {
+    Program.assumeInstalled("strace");
+    LocalCluster cluster = EXTENSION.cluster();
+    ClusterStatus before = cluster.status();
+    ClusterStatus.Member leader = before.member(before.leader());
+    UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
+    AtomicInteger sent = new AtomicInteger();
+    Supplier<byte[]> update =
+        () -> Updates.add(key, "eio" + sent.incrementAndGet() + ".example.com", "192.0.2.1");
+    String strace = "strace -f -e trace=fsync -e inject=fsync:error=EIO:when=2+2 -p ";
+
+    try (Daemon _ =
+        Daemon.start(folder, Map.of(), List.of((strace + leader.namedPid()).split(" ")))) {
+      await("named is stuck")
+          .atMost(LocalCluster.HEALING)
+          .until(() -> {
+            Updates.sendOverTcp(leader.dnsAddress(), update.get());
+            return !cluster.logs().mentions(leader.name(), "malformed transaction").isEmpty();
+          });
+    }
+
+    Updates.sendUntilTaken(leader.dnsAddress(), update);
+    cluster.awaitWhole();
+    try (Writers writers = Writers.at(cluster)) {
+      writers.awaitMore(SOME);
+      writers.stopAndCheck(cluster);
+    }
   }
 
   @Test
