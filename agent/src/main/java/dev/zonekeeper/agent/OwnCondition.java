@@ -2,9 +2,6 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.core.Event;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,9 +14,6 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnCondition {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCondition.class);
-  private static final Duration ROOM_LOOK = Duration.ofSeconds(1);
-  private static final long LEAST_ROOM = 1 << 20;
-  private static final int BLOCK = 4096;
 
   /** If all members are like that, the lead goes round no faster. */
   private static final Duration UNFIT = Duration.ofMinutes(1);
@@ -27,10 +21,10 @@ final class OwnCondition {
   private final MemberParts parts;
   private final NamedKeeper named;
   private final Consumer<Event> election;
+  private final DiskWatch disk;
   private volatile boolean diskFails;
   private volatile boolean isWhole;
   private volatile boolean isCurrent;
-  private volatile boolean hasRoom = true;
   private volatile long fitFrom = System.nanoTime();
   private Optional<Long> progress = Optional.empty();
   private Event.LocalState reported = new Event.LocalState(false, false, false, Optional.empty());
@@ -39,6 +33,7 @@ final class OwnCondition {
     this.parts = parts;
     this.named = named;
     this.election = election;
+    this.disk = new DiskWatch(parts.settings().data());
   }
 
   /** The data folder could be written, or not. */
@@ -47,7 +42,7 @@ final class OwnCondition {
   }
 
   boolean hasRoom() {
-    return hasRoom;
+    return disk.takesWrites();
   }
 
   /** named does not write what a leader has to: another member shall lead, if one can. */
@@ -77,7 +72,7 @@ final class OwnCondition {
   synchronized void report() {
     try {
       boolean healthy =
-          named.isHealthy() && !diskFails && hasRoom && System.nanoTime() - fitFrom >= 0;
+          named.isHealthy() && !diskFails && hasRoom() && System.nanoTime() - fitFrom >= 0;
       Event.LocalState now =
           new Event.LocalState(
               healthy,
@@ -93,39 +88,8 @@ final class OwnCondition {
     }
   }
 
-  /**
-   * Looks at the disk until interrupted. One that is full, or became read-only, shows before named
-   * runs into it: the member hands over while it still can. One that hangs holds up nobody but
-   * this.
-   */
+  /** Looks at the disk until interrupted. */
   void watchDisk() throws InterruptedException {
-    Path data = parts.settings().data();
-    while (!Thread.interrupted()) {
-      boolean now = hasRoom(data);
-      if (hasRoom && !now) {
-        LOG.error("{} cannot be written, or has less than {} bytes left", data, LEAST_ROOM);
-      }
-      hasRoom = now;
-      Thread.sleep(ROOM_LOOK);
-    }
-  }
-
-  private static boolean hasRoom(Path data) throws InterruptedException {
-    try {
-      return Files.getFileStore(data).getUsableSpace() >= LEAST_ROOM && takesAnotherFile(data);
-    } catch (ClosedByInterruptException e) {
-      throw new InterruptedException();
-    } catch (IOException e) {
-      LOG.debug("{}", data, e);
-      return false;
-    }
-  }
-
-  /** Quotas, and file systems that have room for no more files, show in nothing else. */
-  private static boolean takesAnotherFile(Path folder) throws IOException {
-    Path file = folder.resolve("room");
-    Files.write(file, new byte[BLOCK]);
-    Files.delete(file);
-    return true;
+    disk.run();
   }
 }

@@ -238,7 +238,7 @@ final class LeaderTurn {
       return true;
     }
     if (!t.s.local.healthy() && bestTarget(t).isPresent()) {
-      drain(t, bestTarget(t).get(), "its named does not answer, or its disk is full");
+      drain(t, bestTarget(t).get(), "its named does not answer, or its disk is full or hangs");
       return true;
     }
     return false;

@@ -42,7 +42,8 @@ sealed interface Takeover {
     }
     if (!s.local.healthy()) {
       return new No(
-          "its named does not answer or its disk is full, so it may not lead; " + leaderOf(lease));
+          "its named does not answer or its disk is full or hangs, so it may not lead; "
+              + leaderOf(lease));
     }
     Takeover whenReady = judgeTime(s, view, primaries, now);
     if (s.local.ready() || whenReady instanceof Ask) {

@@ -11,6 +11,7 @@ import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,6 +250,29 @@ final class DisksTest {
     cluster.awaitWhole();
     try (Writers writers = Writers.at(cluster)) {
       writers.awaitMore(SOME);
+      writers.stopAndCheck(cluster);
+    }
+  }
+
+  /** Who writes to a pipe that nobody reads waits as for a volume that is away. */
+  @Test
+  void the_leaders_disk_hangs() throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String member = cluster.leader();
+    Path looksAt = cluster.folder(member).resolve("data/room");
+    try (Writers writers = Writers.at(cluster)) {
+      await().until(() -> Program.of("mkfifo", looksAt.toString()).run().exit() == 0);
+      try {
+        cluster.awaitStatus(
+            "another one leads", s -> s.leader() != null && !s.leader().equals(member));
+        writers.awaitMore(SOME);
+      } finally {
+        try (RandomAccessFile _ = new RandomAccessFile(looksAt.toFile(), "rw")) {
+          Files.delete(looksAt);
+        }
+      }
+
+      cluster.awaitWhole();
       writers.stopAndCheck(cluster);
     }
   }
