@@ -75,7 +75,6 @@ final class NamedKeeper {
   private volatile Set<Name> answered;
   private volatile boolean healthy;
   private volatile boolean stopping;
-  private volatile boolean hasStuckJournal;
 
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
@@ -121,11 +120,6 @@ final class NamedKeeper {
         continue;
       }
       clock.look(System.currentTimeMillis(), System.nanoTime());
-      if (hasStuckJournal) {
-        LOG.warn("killing named, which cannot go on with the journal of a zone");
-        server.kill();
-        continue;
-      }
       if (role == ZoneRole.SECONDARY && fetchesNothing.getAsBoolean()) {
         LOG.warn("killing named, which is told of changes and asks for none");
         server.kill();
@@ -148,8 +142,9 @@ final class NamedKeeper {
 
   /** A follower's named helps itself, by a full transfer. */
   private void look(NamedLog.Line line) {
-    if (role == ZoneRole.PRIMARY && line.tellsOfAStuckJournal()) {
-      hasStuckJournal = true;
+    if (role == ZoneRole.PRIMARY && line.tellsOfAJournalApart()) {
+      LOG.warn("killing named, whose journal may have an update that its zone has not");
+      server.kill();
     }
   }
 
@@ -374,7 +369,6 @@ final class NamedKeeper {
     while (!stopping) {
       Thread.sleep(pause);
       try {
-        hasStuckJournal = false;
         server.start();
         setHealthy(true);
         listener.restarted();

@@ -54,6 +54,13 @@ final class ContainerImageTest {
   }
 
   @Test
+  void the_program_of_elect_has_the_environment_of_the_container() {
+    String elect = "env a.b=c home=far zonekeeper elect --lease-file /tmp/lease -- env";
+
+    assertThat(image.run(elect.split(" ")).expect(0).out().lines()).contains("a.b=c", "home=far");
+  }
+
+  @Test
   void its_digests_are_those_of_its_layers() throws Exception {
     List<String> layers = new ArrayList<>();
     for (JsonNode layer : image.manifest().get("Layers")) {

@@ -238,11 +238,11 @@ final class DisksTest {
 
     try (Daemon _ =
         Daemon.start(folder, Map.of(), List.of((strace + leader.namedPid()).split(" ")))) {
-      await("named is stuck")
+      await("one has failed")
           .atMost(LocalCluster.HEALING)
           .until(() -> {
             Updates.sendOverTcp(leader.dnsAddress(), update.get());
-            return !cluster.logs().mentions(leader.name(), "malformed transaction").isEmpty();
+            return !cluster.logs().mentions(leader.name(), ".jnl: fsync: ").isEmpty();
           });
     }
 

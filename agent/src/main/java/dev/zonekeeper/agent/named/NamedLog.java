@@ -49,11 +49,11 @@ public final class NamedLog {
    */
   public record Line(String category, Severity severity, String text) {
     /**
-     * Whether named says that a journal does not end where the zone in its memory does, as after an
+     * Whether named says that a journal may not end where the zone in its memory does, as after an
      * {@code fsync} that failed. It takes no update of that zone until it is started again.
      */
-    public boolean tellsOfAStuckJournal() {
-      return severity == Severity.ERROR && STUCK_JOURNAL.matcher(text).matches();
+    public boolean tellsOfAJournalApart() {
+      return severity == Severity.ERROR && JOURNAL_APART.matcher(text).matches();
     }
   }
 
@@ -84,9 +84,8 @@ public final class NamedLog {
               + "(critical|error|warning|notice|info|debug(?: \\d+)?): (.*)");
   private static final Pattern TRANSFERRED =
       Pattern.compile("zone (\\S+)/IN: transferred serial (\\d{1,10})(?!\\d).*");
-  private static final Pattern STUCK_JOURNAL =
-      Pattern.compile(
-          "malformed transaction: \\S+ last serial \\d+ != transaction first serial \\d+");
+  private static final Pattern JOURNAL_APART =
+      Pattern.compile("\\S+\\.jnl: fsync: .*|malformed transaction: \\S+ last serial .*");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
 
