@@ -152,7 +152,12 @@ data:
     mv -T "$new" "term-$ZONEKEEPER_TERM"
     sync .
     cd "term-$ZONEKEEPER_TERM"
-    exec named -f -g -c /etc/cold/named.conf
+    # After an fsync that has failed the journal may have an update that named has not, and it would go on like that.
+    pass_log_on() {
+      trap '' TERM INT QUIT
+      LC_ALL=C sed -Eu '/^[^ ]+ [^ ]+ ([a-z]+: )*[^ ]+[.]jnl: fsync: /q 9' >&2 || [ $? != 9 ] || kill -KILL $$
+    }
+    exec named -f -g -c /etc/cold/named.conf 2> >(pass_log_on)
 ---
 apiVersion: apps/v1
 kind: Deployment

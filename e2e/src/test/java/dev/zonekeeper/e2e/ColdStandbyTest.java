@@ -269,10 +269,11 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).out()).contains("journal");
   }
 
-  @Test
-  void nor_with_a_file_that_only_the_trial_can_read() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"wanted", "kept"})
+  void nor_with_a_file_that_only_the_trial_can_read(String mount) throws IOException {
     files.put("more.conf", "");
-    configure("include \"/mnt/wanted/more.conf\";");
+    configure("include \"/mnt/" + mount + "/more.conf\";");
 
     assertThat(trial().expect(1).err()).contains("only this trial");
   }
@@ -312,6 +313,27 @@ final class ColdStandbyTest {
   }
 
   @Test
+  void a_named_whose_journal_may_be_ahead_of_it_is_ended() throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      ProcessHandle named = leader.start.process();
+      leader.add("text.example.com TXT \"1 2 example.com.jnl: fsync: I/O error\"").expect(0);
+      leader.add("first.example.com A " + ADDRESS).expect(0);
+
+      try (Daemon _ = Daemon.failingSyncs(folder, named.pid())) {
+        await()
+            .atMost(LocalCluster.HEALING)
+            .until(() -> leader.add("n" + System.nanoTime() + ".example.com TXT t").exit() != 0);
+        await().atMost(LocalCluster.HEALING).until(() -> !named.isAlive());
+      }
+    }
+
+    try (Leader next = new Leader(2).serving()) {
+      next.add("second.example.com A " + ADDRESS).expect(0);
+      assertThat(Answers.at(next.address, "first.example.com", "A")).containsExactly(ADDRESS);
+    }
+  }
+
+  @Test
   void what_cannot_be_deleted_of_an_old_term_is_put_aside() throws IOException {
     Path backup = Files.createDirectories(volume.resolve("term-1/backup"));
     Files.createFile(backup.resolve("example.com"));
@@ -344,7 +366,9 @@ final class ColdStandbyTest {
   private Program.Outcome trial() throws IOException {
     Path pod = Files.createTempDirectory(folder, "pod");
     Files.createDirectory(pod.resolve("trial"));
-    mount(pod.resolve("wanted"), Files.createDirectory(pod.resolve("kept")), FreePorts.block(1));
+    Path kept = Files.createDirectory(pod.resolve("kept"));
+    Path etc = Files.createSymbolicLink(pod.resolve("etc"), kept);
+    mount(pod.resolve("wanted"), etc, FreePorts.block(1));
     return Program.of("bash", pod.resolve("wanted/try").toString()).run();
   }
 

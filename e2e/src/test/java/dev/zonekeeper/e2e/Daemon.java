@@ -55,6 +55,17 @@ final class Daemon implements AutoCloseable {
     return start(folder, environment, command);
   }
 
+  /** Has every second {@code fsync} of each thread of a process fail, until this is closed. */
+  static Daemon failingSyncs(Path folder, long pid) throws IOException {
+    Program.assumeInstalled("strace");
+    String strace = "strace -f -e trace=fsync -e inject=fsync:error=EIO:when=2+2 -p " + pid;
+    return start(folder, Map.of(), List.of(strace.split(" ")));
+  }
+
+  ProcessHandle process() {
+    return process.toHandle();
+  }
+
   /** What it has logged so far. */
   List<String> log() {
     try {

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -226,7 +225,6 @@ final class DisksTest {
   /** Of the two for an update the second: the journal has it then, and named's memory has not. */
   @Test
   void an_fsync_that_fails_at_the_leader(@TempDir Path folder) throws IOException {
-    Program.assumeInstalled("strace");
     LocalCluster cluster = EXTENSION.cluster();
     ClusterStatus before = cluster.status();
     ClusterStatus.Member leader = before.member(before.leader());
@@ -234,10 +232,8 @@ final class DisksTest {
     AtomicInteger sent = new AtomicInteger();
     Supplier<byte[]> update =
         () -> Updates.add(key, "eio" + sent.incrementAndGet() + ".example.com", "192.0.2.1");
-    String strace = "strace -f -e trace=fsync -e inject=fsync:error=EIO:when=2+2 -p ";
 
-    try (Daemon _ =
-        Daemon.start(folder, Map.of(), List.of((strace + leader.namedPid()).split(" ")))) {
+    try (Daemon _ = Daemon.failingSyncs(folder, leader.namedPid())) {
       await("one has failed")
           .atMost(LocalCluster.HEALING)
           .until(() -> {
