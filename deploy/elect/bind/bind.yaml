@@ -152,10 +152,11 @@ data:
     mv -T "$new" "term-$ZONEKEEPER_TERM"
     sync .
     cd "term-$ZONEKEEPER_TERM"
-    # After an fsync that has failed the journal may have an update that named has not, and it would go on like that.
+    # A journal that could not be written may have an update that named has not, and it would go on like that.
     pass_log_on() {
       trap '' TERM INT QUIT
-      LC_ALL=C sed -Eu '/^[^ ]+ [^ ]+ ([a-z]+: )*[^ ]+[.]jnl: fsync: /q 9' >&2 || [ $? != 9 ] || kill -KILL $$
+      local failed='[^ ]+[.]jnl: (seek|write|flush|fsync): |malformed transaction: '
+      LC_ALL=C sed -Eu "/^[^ ]+ [^ ]+ ([a-z]+: )*($failed)/q 9" >&2 || [ $? != 9 ] || kill -KILL $$
     }
     exec named -f -g -c /etc/cold/named.conf 2> >(pass_log_on)
 ---

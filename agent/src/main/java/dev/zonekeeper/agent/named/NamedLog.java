@@ -85,7 +85,8 @@ public final class NamedLog {
   private static final Pattern TRANSFERRED =
       Pattern.compile("zone (\\S+)/IN: transferred serial (\\d{1,10})(?!\\d).*");
   private static final Pattern JOURNAL_APART =
-      Pattern.compile("\\S+\\.jnl: fsync: .*|malformed transaction: \\S+ last serial .*");
+      Pattern.compile(
+          "\\S+\\.jnl: (seek|write|flush|fsync): .*|malformed transaction: \\S+ last serial .*");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
 

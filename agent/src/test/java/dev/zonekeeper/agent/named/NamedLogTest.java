@@ -43,6 +43,19 @@ class NamedLogTest {
     assertThat(NamedLog.parse(line)).isEqualTo(new Line("unparsed", Severity.WARNING, line));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dyn/a.zone.jnl: fsync: I/O error",
+        "dyn/a.zone.jnl: flush: disc full",
+        "malformed transaction: dyn/a.zone.jnl last serial 9 != transaction first serial 8"
+      })
+  void namedTellsOfAJournalApartAndNoClientCan(String text) {
+    assertThat(NamedLog.parse("general: error: " + text).tellsOfAJournalApart()).isTrue();
+    assertThat(NamedLog.parse("update: error: client @0x1 " + text).tellsOfAJournalApart())
+        .isFalse();
+  }
+
   @Test
   void severitiesBecomeOurs() {
     assertThat(Severity.CRITICAL.level()).isEqualTo(Level.ERROR);
