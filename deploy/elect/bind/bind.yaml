@@ -33,6 +33,7 @@ data:
       recursion no;
       dnssec-validation no;
       flush-zones-on-shutdown yes;
+      masterfile-style full; # or named overlooks some writes that fail, and leaves a hole in the file
     };
     controls {};
     # Not all types, nor all TTLs: named takes updates of SOA and CDS, and TTLs from 2^31, after which it cannot load the zone.

@@ -312,6 +312,21 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).out()).contains("renaming file");
   }
 
+  /** named does not notice when the disk is full within one. */
+  @Test
+  void a_zone_is_written_without_directives() throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      leader.add("first.example.com A " + ADDRESS).expect(0);
+      leader.start.process().destroy();
+      leader.awaitLine(" exiting");
+    }
+
+    assertThat(volume.resolve("term-1/example.com"))
+        .content()
+        .contains("first")
+        .doesNotContain("$");
+  }
+
   @Test
   void a_named_whose_journal_may_be_ahead_of_it_is_ended() throws IOException {
     try (Leader leader = new Leader(1).serving()) {

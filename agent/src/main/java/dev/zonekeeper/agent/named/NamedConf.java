@@ -235,6 +235,7 @@ public final class NamedConf {
         tcp-listen-queue 1000;
         update-quota 1000;
         masterfile-format text;
+        masterfile-style full;
         max-ixfr-ratio unlimited;
         provide-ixfr yes;
         request-ixfr yes;

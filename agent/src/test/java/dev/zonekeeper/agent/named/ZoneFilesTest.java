@@ -267,6 +267,10 @@ class ZoneFilesTest {
 
     assertThat(real.durablySaved(ZONE, 2, NamedFixture.LIMIT)).isTrue();
     assertThat(real.file(ZONE)).content().contains("192.0.2.1");
+    assertThat(real.file(ZONE))
+        .as("named does not notice when the disk is full within a directive")
+        .content()
+        .doesNotContain("$");
   }
 
   @Test

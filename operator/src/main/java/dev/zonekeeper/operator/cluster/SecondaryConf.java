@@ -73,6 +73,7 @@ public record SecondaryConf(
           dnssec-validation no;
           empty-zones-enable no;
           masterfile-format text;
+          masterfile-style full;
           max-records-per-type 0;
           max-types-per-name 0;
           serial-query-rate 501;
