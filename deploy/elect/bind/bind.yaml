@@ -157,7 +157,7 @@ data:
     pass_log_on() {
       trap '' TERM INT QUIT
       local failed='[^ ]+[.]jnl: (seek|write|flush|fsync): |malformed transaction: '
-      LC_ALL=C sed -Eu "/^[^ ]+ [^ ]+ ([a-z]+: )*($failed)/q 9" >&2 || [ $? != 9 ] || kill -KILL $$
+      tee -p >(LC_ALL=C grep -Eqa "^[^ ]+ [^ ]+ ([a-z]+: )*($failed)" && kill -KILL $$) >&2
     }
     exec named -f -g -c /etc/cold/named.conf 2> >(pass_log_on)
 ---

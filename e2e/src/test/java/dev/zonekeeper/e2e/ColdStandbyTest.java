@@ -306,8 +306,8 @@ final class ColdStandbyTest {
   @Test
   void nor_with_a_type_of_zone_for_which_named_would_throw_its_files_away() throws IOException {
     String secondary = "type secondary; file \"example.com\"; primaries { 127.0.0.1 port 9; }; };";
-    files.put(
-        "named.conf", files.get("named.conf").asText().replaceAll("(?s)type primary.*", secondary));
+    String conf = files.get("named.conf").asText().replace("masterfile-style full;", "");
+    files.put("named.conf", conf.replaceAll("(?s)type primary.*", secondary));
 
     assertThat(trial().expect(1).out()).contains("renaming file");
   }
@@ -338,8 +338,8 @@ final class ColdStandbyTest {
         await()
             .atMost(LocalCluster.HEALING)
             .until(() -> leader.add("n" + System.nanoTime() + ".example.com TXT t").exit() != 0);
-        await().atMost(LocalCluster.HEALING).until(() -> !named.isAlive());
       }
+      await().atMost(LocalCluster.HEALING).until(() -> !named.isAlive());
     }
 
     try (Leader next = new Leader(2).serving()) {
