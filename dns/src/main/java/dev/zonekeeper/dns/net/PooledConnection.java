@@ -33,9 +33,8 @@ final class PooledConnection {
 
   PooledConnection(Socket socket, Ending ending) throws IOException {
     this.socket = socket;
-    // Or the kernel would deliver, minutes later, an update whose client was long since told that
-    // it
-    // has failed. From the start, for this process may be killed.
+    // Or the kernel would deliver an update minutes after its client was told that it has failed.
+    // From the start, for this process may be killed.
     socket.setSoLinger(true, 0);
     this.writer =
         new FrameWriter(socket.getOutputStream(), bytes -> {}, e -> ending.ended(this, reason(e)));

@@ -13,6 +13,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -290,10 +293,23 @@ class DnsPoolTest {
           .isInstanceOf(OutcomeUnknownException.class);
 
       try (Socket late = deaf.accept()) {
+        // Java closes a socket only when the thread that reads it has woken up.
+        await().until(() -> !isKnownToTheKernel(late));
         assertThatThrownBy(() -> TcpFrames.read(late.getInputStream()))
             .isInstanceOf(SocketException.class);
       }
     }
+  }
+
+  private static boolean isKnownToTheKernel(Socket socket) throws IOException {
+    Pattern row =
+        Pattern.compile(":%04X \\w+:%04X ".formatted(socket.getLocalPort(), socket.getPort()));
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      if (Files.exists(table) && row.matcher(Files.readString(table)).find()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Test
