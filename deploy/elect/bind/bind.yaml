@@ -67,6 +67,10 @@ data:
         elif [ -e "/etc/cold/$zone" ]; then
           cat "/etc/cold/$zone" >"$zone"
         fi
+        if grep -His '^[^[:alnum:];]*[$]INCLUDE' "./$zone"; then
+          echo "a zone begins with one file: if an included one changed, the journal would no longer fit" >&2
+          exit 1
+        fi
       done
       named-checkconf -zj /etc/cold/named.conf
     }
@@ -84,14 +88,14 @@ data:
     elsewhere=$(named-checkconf -px /etc/cold/named.conf | tr -d '";' | while read -r word value _; do
       case $word in
         zone) zone=${value%.} ;;
-        file) [[ -z ${zone:-} || ( $value = "${zone,,}" && ! $value =~ [.]j(nl|nw|bk)$ ) ]] || echo "$word $value" ;;
+        file) [[ -z ${zone:-} || ( $value = "${zone,,}" && ! $value =~ [.]j(nl|nw|bk)$|^tmp-[^.]{10}$ ) ]] || echo "$word $value" ;;
         journal | directory) echo "$word $value" ;;
       esac
     done)
     if [ -n "$elsewhere" ]; then
       echo "$elsewhere"
       echo "the files of a zone are NAME and NAME.jnl in the folder of the term, or its updates are left behind;" \
-        "and no NAME ends as that of a journal does" >&2
+        "and no NAME looks like a journal, or a temporary file of named" >&2
       exit 1
     fi
     if named-checkconf -px /etc/cold/named.conf | tr -d '"' | grep -E '^\s*(dnssec-policy|inline-signing) ' | grep -Ev ' (none|no);'; then

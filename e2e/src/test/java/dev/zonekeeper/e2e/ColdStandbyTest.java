@@ -279,12 +279,24 @@ final class ColdStandbyTest {
   }
 
   /** The next leader would delete it. */
-  @Test
-  void nor_with_a_zone_whose_file_would_pass_for_half_a_journal() throws IOException {
-    configure("zone home.jnw { type primary; file \"home.jnw\"; };");
-    files.set("home.jnw", files.get("example.com"));
+  @ParameterizedTest
+  @ValueSource(strings = {"home.jnw", "tmp-playground"})
+  void nor_with_a_zone_whose_file_would_pass_for_a_half_written_one(String zone)
+      throws IOException {
+    configure("zone %1$s { type primary; file \"%1$s\"; };".formatted(zone));
+    files.set(zone, files.get("example.com"));
 
-    assertThat(trial().expect(1).out()).contains("file home.jnw");
+    assertThat(trial().expect(1).out()).contains("file " + zone);
+  }
+
+  /** With another serial in it, the next leader would skip updates of the journal. */
+  @ParameterizedTest
+  @ValueSource(strings = {"$INCLUDE", "$include"})
+  void nor_with_a_zone_file_that_includes_another(String directive) throws IOException {
+    files.set("head", files.get("example.com"));
+    files.put("example.com", directive + " /etc/cold/head\n");
+
+    assertThat(trial().expect(1).err()).contains("a zone begins with one file");
   }
 
   @Test
