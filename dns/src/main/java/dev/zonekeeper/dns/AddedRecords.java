@@ -45,7 +45,7 @@ public final class AddedRecords {
 
   private AddedRecords() {}
 
-  /** How many octets of data the largest has, as it stands in the message; -1 if there is none. */
+  /** How many octets of data the largest has, without compression; -1 if there is none. */
   public static int largest(byte[] update) {
     return largestOf(update, AddedRecords::isAdded);
   }
@@ -60,7 +60,7 @@ public final class AddedRecords {
     RecordCursor record = new RecordCursor(message);
     while (record.next()) {
       if (which.test(record)) {
-        largest = Math.max(largest, record.dataLength());
+        largest = Math.max(largest, NamesInData.lengthWrittenOut(message, record));
       }
     }
     return largest;

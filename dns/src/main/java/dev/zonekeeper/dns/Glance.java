@@ -73,6 +73,7 @@ final class Glance {
               touchesSoa |= opcode == Opcode.UPDATE && cursor.section() == RecordCursor.AUTHORITY;
               yield true;
             }
+            case Type.HIP -> response || !NamesInData.hasCompressedList(message, cursor);
             default -> true;
           };
       boolean isOdd =

@@ -18,7 +18,8 @@ public sealed interface Peek {
    * The header is there, the rest is not a message: FORMERR. That is so for cut-off records, names
    * that do not end, requests with any other number of questions than one (RFC 9619), two OPT
    * records or one out of place (RFC 6891 section 6.1.1), and a TSIG record that is not the last
-   * (RFC 8945 section 5.1), and an UPDATE with a TTL above 2147483647 (RFC 2181 section 8).
+   * (RFC 8945 section 5.1), a request with a compressed name in a HIP record (RFC 8005 section
+   * 5.6), and an UPDATE with a TTL above 2147483647 (RFC 2181 section 8).
    *
    * @param id of the header, 0 to 65535
    * @param opcode of the header, 0 to 15

@@ -1,6 +1,7 @@
 package dev.zonekeeper.dns;
 
-import java.io.IOException;
+import static dev.zonekeeper.dns.NamesInData.lengthWrittenOut;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ public final class RrsetCopies {
         if (owner != null) {
           Rrset rrset = new Rrset(owner, record.type());
           boolean adds = record.dclass() == DClass.IN;
-          changes.add(new Change(rrset, adds, octets(update, record), record.form()));
+          changes.add(new Change(rrset, adds, lengthWrittenOut(update, record), record.form()));
           contents.put(rrset, Content.NONE);
         }
       }
@@ -79,14 +80,6 @@ public final class RrsetCopies {
         && record.dclass() != DClass.ANY
         && !isMeta
         && !SMALL_TYPES.contains(record.type());
-  }
-
-  private static int octets(byte[] message, RecordCursor record) {
-    try {
-      return ZoneRecords.data(message, record).length;
-    } catch (IOException e) {
-      return record.dataLength(); // named will not take it
-    }
   }
 
   /** Those whose size matters. */
@@ -111,7 +104,7 @@ public final class RrsetCopies {
         return false;
       }
       if (record.type() == rrset.type && rrset.owner.equals(record.owner())) {
-        content = content.with(octets(answer, record), record.form());
+        content = content.with(lengthWrittenOut(answer, record), record.form());
       }
     }
     contents.put(rrset, content);
@@ -124,7 +117,8 @@ public final class RrsetCopies {
     while (record.next() && record.section() == RecordCursor.ANSWER) {
       Rrset rrset = new Rrset(record.owner(), record.type());
       if (rrset.owner != null && hidden.contains(rrset)) {
-        contents.put(rrset, contents.get(rrset).with(octets(message, record), record.form()));
+        contents.put(
+            rrset, contents.get(rrset).with(lengthWrittenOut(message, record), record.form()));
       }
     }
   }

@@ -15,7 +15,7 @@ final class Wire {
   static final int AUTHORITY_AT = 8;
   static final int ADDITIONAL_AT = 10;
 
-  private static final int MAX_NAME = 255;
+  static final int MAX_NAME = 255;
 
   /** A name has at most 127 labels, so more jumps than that lead nowhere honest. */
   static final int MAX_JUMPS = 127;

@@ -1,0 +1,102 @@
+package dev.zonekeeper.dns;
+
+import org.xbill.DNS.Type;
+
+/**
+ * The names in the data of a record. BIND 9.18 follows compression pointers in all of them, also
+ * where RFC 3597 section 4 allows none: a record may be longer in the zone than in the message.
+ */
+final class NamesInData {
+  private static final int TALINK = 58;
+  private static final int DSYNC = 66;
+  private static final int LP = 107;
+  private static final int AMTRELAY = 260;
+
+  /** The type of gateway or relay that is a name (RFC 4025 section 2.3, RFC 8777 section 4.2.3). */
+  private static final int BY_NAME = 3;
+
+  /** So many, one behind the other, from that octet of the data on. */
+  private record Names(int count, int offset) {
+    static final Names NONE = new Names(0, 0);
+  }
+
+  private NamesInData() {}
+
+  /**
+   * How many octets the data has with its names written out. One that cannot be read here counts as
+   * the longest there is. Not for a record that {@linkplain #hasCompressedList has a list}.
+   */
+  static int lengthWrittenOut(byte[] message, RecordCursor record) {
+    Names names = names(message, record);
+    int length = record.dataLength();
+    int at = record.dataAt() + names.offset;
+    for (int left = names.count; left > 0 && at < record.end(); left--) {
+      byte[] name = Wire.octetsOfName(message, at);
+      if (name == null) {
+        return length + left * Wire.MAX_NAME;
+      }
+      int next = Wire.skipName(message, at);
+      length += name.length - (next - at);
+      at = next;
+    }
+    return length;
+  }
+
+  /**
+   * Whether it is a HIP record with a pointer among its rendezvous servers, which RFC 8005 section
+   * 5.6 forbids. No other type has any number of names: 800 octets would make a record of 64 KiB.
+   */
+  static boolean hasCompressedList(byte[] message, RecordCursor record) {
+    if (record.type() != Type.HIP) {
+      return false;
+    }
+    int keyLength = octet(message, record, 2) << 8 | octet(message, record, 3);
+    int servers = record.dataAt() + 4 + octet(message, record, 0) + keyLength;
+    for (int at = servers; at < record.end(); at += 1 + Wire.u8(message, at)) {
+      if (Wire.u8(message, at) > 63) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Names names(byte[] message, RecordCursor record) {
+    return switch (record.type()) {
+      case Type.CNAME,
+          Type.DNAME,
+          Type.MB,
+          Type.MD,
+          Type.MF,
+          Type.MG,
+          Type.MR,
+          Type.NS,
+          Type.NSAP_PTR,
+          Type.NSEC,
+          Type.NXT,
+          Type.PTR ->
+          new Names(1, 0);
+      case Type.MINFO, Type.RP, Type.SOA, TALINK -> new Names(2, 0);
+      case Type.AFSDB, Type.HTTPS, Type.KX, LP, Type.MX, Type.RT, Type.SVCB -> new Names(1, 2);
+      case Type.PX -> new Names(2, 2);
+      case DSYNC -> new Names(1, 5);
+      case Type.SRV -> new Names(1, 6);
+      case Type.RRSIG, Type.SIG -> new Names(1, 18);
+      case Type.A6 -> new Names(1, 1 + Math.max(0, 16 - octet(message, record, 0) / 8));
+      case Type.IPSECKEY -> octet(message, record, 1) == BY_NAME ? new Names(1, 3) : Names.NONE;
+      case AMTRELAY -> (octet(message, record, 1) & 0x7F) == BY_NAME ? new Names(1, 2) : Names.NONE;
+      case Type.NAPTR -> {
+        int offset = 4;
+        for (int strings = 0; strings < 3; strings++) {
+          offset += 1 + octet(message, record, offset);
+        }
+        yield new Names(1, offset);
+      }
+      default -> Names.NONE;
+    };
+  }
+
+  /** 0 behind the end of the data. */
+  private static int octet(byte[] message, RecordCursor record, int offset) {
+    return offset < record.dataLength() ? Wire.u8(message, record.dataAt() + offset) : 0;
+  }
+}

@@ -1,0 +1,79 @@
+package dev.zonekeeper.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Type;
+
+class NamesInDataTest {
+  private static final byte[] ZONE =
+      Name.fromConstantString(("x".repeat(60) + ".").repeat(4)).toWire();
+
+  private static final String POINTER = "c00c";
+
+  /** In the data, N stands for the name of the zone. */
+  @ParameterizedTest
+  @CsvSource({
+    "12, N",
+    "17, NN",
+    "58, 0161N0162N",
+    "18, 0001N",
+    "26, 0001NN",
+    "33, 000100020003N",
+    "35, 00010002 0155 00 02c00c N",
+    "24, 0001 08 02 00000001 00000002 00000003 0004 N c00c",
+    "38, 78 01 N",
+    "45, 0a0302 N c00c",
+    "45, 0a0102 c00cc00c",
+    "65, 0001 N 000300020035",
+    "66, 003b010035 N",
+    "260, 0a83 N",
+    "16, 02c00c"
+  })
+  void a_record_is_as_long_as_without_pointers(int type, String data) {
+    String whole = data.replace(" ", "").replace("N", HexFormat.of().formatHex(ZONE));
+    byte[] compressed = adding(type, data.replace(" ", "").replace("N", POINTER), 1);
+
+    assertThat(AddedRecords.largest(compressed)).isEqualTo(whole.length() / 2);
+  }
+
+  /** BIND follows a pointer into the header. */
+  @Test
+  void a_name_that_cannot_be_read_counts_as_the_longest() {
+    assertThat(AddedRecords.largest(adding(Type.RP, "c004" + POINTER, 1))).isGreaterThan(510);
+  }
+
+  @Test
+  void pointers_do_not_hide_that_an_rrset_is_large() {
+    RrsetCopies copies = new RrsetCopies(List.of(adding(Type.RP, POINTER + POINTER, 100)));
+
+    assertThat(copies.octets().now()).isGreaterThan(2_000_000);
+  }
+
+  @Test
+  void a_request_with_a_pointer_among_the_servers_of_a_hip_record_is_malformed() {
+    String keys = "02020002" + POINTER + POINTER;
+
+    assertThat(Peek.of(adding(Type.HIP, keys + "02c00c00", 1))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(adding(Type.HIP, keys + "016100" + POINTER, 1)))
+        .isInstanceOf(Peek.Malformed.class);
+  }
+
+  private static byte[] adding(int type, String hex, int times) {
+    byte[] data = HexFormat.of().parseHex(hex);
+    ByteSink update = new ByteSink(512).u16(1).u16(Opcode.UPDATE << 11);
+    update.u16(1).u16(0).u16(times).u16(0).bytes(ZONE).u16(Type.SOA).u16(DClass.IN);
+    for (int i = 0; i < times; i++) {
+      update.u16(0xC000 | Wire.HEADER).u16(type).u16(DClass.IN).u32(60);
+      update.u16(data.length).bytes(data);
+    }
+    return update.toBytes();
+  }
+}
