@@ -30,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas with a real API server; their pods are there by name only. */
 @ExtendWith(ApiServer.Extension.class)
@@ -42,6 +44,8 @@ class ElectWithApiTest {
   @TempDir private Path folder;
   private NamedPods pods;
   private Optional<Relay> way = Optional.empty();
+  private List<String> times =
+      List.of("--lease-duration=5", "--renew-deadline=3", "--retry-period=0.5");
 
   ElectWithApiTest(ApiServer server) {
     this.server = server;
@@ -65,7 +69,7 @@ class ElectWithApiTest {
   private Replica start(String pod, String... options) throws IOException {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--service-account", pods.account().toString()));
-    arguments.addAll(List.of("--lease-duration=5", "--renew-deadline=3", "--retry-period=0.5"));
+    arguments.addAll(times);
     arguments.addAll(List.of(options));
     String program =
         "exec 9>%s/lock; flock -n 9 || echo %s >>%s/trouble; exec sleep 600"
@@ -105,6 +109,43 @@ class ElectWithApiTest {
     awaitRoles("standby", "leader");
     assertThat(first.exit(20)).isEqualTo(Optional.of(143));
     assertThat(pods.lease().getSpec().getLeaseTransitions()).isEqualTo(3);
+  }
+
+  @Test
+  void huge_pods_of_another_program_keep_nobody_from_leading() throws IOException {
+    Map<String, String> labels = new HashMap<>(Map.of("role", "standby"));
+    for (int i = 0; i < 20_000; i++) {
+      labels.put(Integer.toString(i, Character.MAX_RADIX), "x");
+    }
+    for (int i = 0; i < 16; i++) {
+      pods.create("other-" + i, labels);
+    }
+    pods.createLease();
+    times = List.of(); // a request has a third of the deadline
+
+    start("web-0");
+
+    await().atMost(SOON.multipliedBy(3)).until(() -> pods.role("web-0").equals("leader"));
+  }
+
+  /** With a token that outlives its pod, on a node whose kubelet does not end it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_leader_whose_pod_was_deleted_leaves_the_lead_to_another(boolean isMadeAgain)
+      throws IOException {
+    pods.createLease();
+    Replica first = start("web-0");
+    awaitRoles("leader", "");
+    start("web-1");
+    awaitRoles("leader", "standby");
+
+    pods.delete("web-0");
+    if (isMadeAgain) {
+      pods.create("web-0");
+    }
+
+    await().atMost(SOON).until(() -> pods.role("web-1").equals("leader"));
+    assertThat(first.output()).contains("its pod was deleted");
   }
 
   @Test

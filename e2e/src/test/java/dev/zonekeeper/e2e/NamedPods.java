@@ -95,6 +95,10 @@ final class NamedPods implements AutoCloseable {
         .create();
   }
 
+  void delete(String pod) {
+    client.pods().inNamespace(NAMESPACE).withName(pod).withGracePeriod(0).delete();
+  }
+
   void label(String pod, String key, String value) {
     patch(pod, "{\"labels\": {\"%s\": \"%s\"}}".formatted(key, value));
   }

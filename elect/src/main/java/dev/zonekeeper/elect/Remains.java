@@ -93,11 +93,19 @@ final class Remains {
     if (!HAS_LISTS) {
       return of.descendants();
     }
+    List<ProcessHandle> found = new ArrayList<>(children(of));
+    for (int next = 0; next < found.size(); next++) { // they may be deeper than the stack is
+      found.addAll(children(found.get(next)));
+    }
+    return found.stream();
+  }
+
+  private static List<ProcessHandle> children(ProcessHandle of) {
     return numbersIn("/proc/" + of.pid() + "/task")
         .flatMap(task -> Stream.of(read(of, "task/" + task + "/children").split(" ")))
         .filter(pid -> !pid.isEmpty())
         .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
-        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+        .toList();
   }
 
   /** Java's own list of processes is made again and again for as long as they become more. */

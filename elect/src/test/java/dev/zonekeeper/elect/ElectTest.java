@@ -369,6 +369,28 @@ class ElectTest {
   }
 
   @Test
+  void a_program_may_be_hundreds_of_processes_deep() throws Exception {
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9>lock; flock -n 9 || { echo "$NAME found another one" >>trouble; exit 9; }
+        below() {
+          if [ "$1" = 0 ]; then echo "$NAME leads" >>story; sleep 600; else (below $(($1 - 1))); fi
+        }
+        [ "$NAME" = a ] && below 200 || below 0
+        """);
+    Replica a = start("a");
+    awaitStory("a leads");
+    start("b");
+    await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
+
+    Replica.signal(a.shell(), "TERM");
+
+    awaitStory("b leads");
+    assertThat(a.exit(20)).isEqualTo(Optional.of(143));
+  }
+
+  @Test
   void a_job_is_ended_that_is_begun_while_the_program_ends() throws Exception {
     Files.writeString(
         folder.resolve("program"),

@@ -35,7 +35,11 @@ public final class Api implements AutoCloseable {
       "application/json;as=PartialObjectMetadata%s;g=meta.k8s.io;v=v1";
 
   private static final int LONGEST_REASON = 300;
+
+  /** So many objects of a collection are read at once, if they have no more octets than that. */
   private static final int PART = 20;
+
+  private static final int PART_OCTETS = 512 * 1024;
 
   private final URI server;
   private final Path token;
@@ -157,14 +161,36 @@ public final class Api implements AutoCloseable {
    */
   void forEachMetadata(String path, Visitor visitor) throws IOException {
     String next = "";
+    int singly = 0;
     do {
-      String part = path + "&limit=" + PART + "&continue=" + next;
-      Json list = send("GET", part, METADATA.formatted("List"), Optional.empty());
+      String rest = path + "&continue=" + next;
+      Optional<Json> part = singly > 0 ? Optional.empty() : smallPart(rest);
+      Json list;
+      if (part.isPresent()) {
+        list = part.get();
+      } else {
+        list = send("GET", rest + "&limit=1", METADATA.formatted("List"), Optional.empty());
+        singly = (singly + 1) % PART;
+      }
       for (Json each : list.get("items").items()) {
         visitor.visit(each.get("metadata"));
       }
       next = list.get("metadata").get("continue").text();
     } while (!next.isEmpty());
+  }
+
+  /** Nothing if it may be too large: read, a few huge objects would fill the heap. */
+  private Optional<Json> smallPart(String path) throws IOException {
+    HttpRequest request =
+        request(path + "&limit=" + PART).header("Accept", METADATA.formatted("List")).build();
+    try {
+      return Optional.of(
+          send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), PART_OCTETS)));
+    } catch (Refused refused) {
+      throw refused;
+    } catch (IOException mayBeTooLarge) {
+      return Optional.empty();
+    }
   }
 
   /** Is shown one object's metadata after the other. */
@@ -202,7 +228,11 @@ public final class Api implements AutoCloseable {
           .header("Content-Type", "application/" + type)
           .method(method, BodyPublishers.ofByteArray(Json.write(body.get())));
     }
-    HttpResponse<byte[]> answer = exchange(request.build(), BodyHandlers.ofByteArray());
+    return send(request.build(), BodyHandlers.ofByteArray());
+  }
+
+  private Json send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body) throws IOException {
+    HttpResponse<byte[]> answer = exchange(request, body);
     Json said = parse(answer.body());
     if (answer.statusCode() >= 300) {
       throw new Refused(answer.statusCode(), reason(said));

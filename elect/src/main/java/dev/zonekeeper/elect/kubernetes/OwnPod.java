@@ -12,6 +12,7 @@ import java.util.Optional;
 /** The pod that this replica runs in. If no Service would find it, it would lead for nobody. */
 public final class OwnPod implements Nomination {
   private static final String NOT_READY = "its pod is not ready";
+  private static final String GONE = "its pod was deleted";
   private static final String LEADS = ".zonekeeper.dev/leads";
 
   /**
@@ -34,6 +35,7 @@ public final class OwnPod implements Nomination {
   private final Rules rules;
   private final Log log;
   private Optional<Long> unreadySince = Optional.empty();
+  private volatile Optional<String> uid = Optional.empty();
   private volatile Optional<String> objection = Optional.empty();
 
   OwnPod(Api api, String path, String lease, Rules rules, Log log) {
@@ -46,7 +48,21 @@ public final class OwnPod implements Nomination {
 
   /** Reads it anew. One thread at a time does. */
   Json look() throws IOException {
-    Json pod = read();
+    Json pod;
+    try {
+      pod = read();
+    } catch (Refused refused) {
+      if (refused.isNotFound() && uid.isPresent()) {
+        objection = Optional.of(GONE); // a token that is not bound to the pod is still taken
+      }
+      throw refused;
+    }
+    Json metadata = pod.get("metadata");
+    uid = uid.or(() -> Optional.of(metadata.get("uid").text()));
+    if (!is(metadata)) {
+      objection = Optional.of(GONE);
+      return pod;
+    }
     long now = System.nanoTime();
     unreadySince = isUnready(pod) ? unreadySince.or(() -> Optional.of(now)) : Optional.empty();
     Optional<String> tooLong =
@@ -55,6 +71,11 @@ public final class OwnPod implements Nomination {
             .map(since -> NOT_READY);
     objection = lackedLabel(pod).or(() -> tooLong);
     return pod;
+  }
+
+  /** Whether a pod, by its metadata, is this one, and not another that has its name now. */
+  boolean is(Json pod) {
+    return uid.equals(Optional.of(pod.get("uid").text()));
   }
 
   /** Whether it was not ready at the last look, and that counts. */

@@ -87,7 +87,6 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
   private final Log log;
   private final BlockingQueue<Role> wanted = new LinkedBlockingQueue<>();
   private final Thread thread;
-  private Optional<String> uid = Optional.empty();
 
   /** The metadata of its pod, at the last look. */
   private Json mine = Json.NOTHING;
@@ -195,10 +194,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
     try {
       Json whole = own.look();
       Json pod = whole.get("metadata");
-      if (uid.isEmpty()) {
-        uid = Optional.of(pod.get("uid").text());
-      }
-      if (!uid.get().equals(pod.get("uid").text())) {
+      if (!own.is(pod)) {
         return LOOK_AGAIN; // another pod has the name now, and speaks for itself
       }
       mine = pod;
@@ -387,7 +383,7 @@ public final class PodRoles implements Announcer, Nomination, AutoCloseable {
       if (!leader.still().getAsBoolean()) {
         return;
       }
-      if (!isFound(now) || !uid.equals(Optional.of(now.get("uid").text()))) {
+      if (!isFound(now) || !own.is(now)) {
         throw new IOException("somebody has changed the label of this pod just now");
       }
       failUnless(lease.isHeld());
