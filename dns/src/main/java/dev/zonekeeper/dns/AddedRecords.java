@@ -16,25 +16,18 @@ public final class AddedRecords {
    * How many octets of data the types with lists may have: their text is up to 75 times as long.
    */
   private static final Map<Integer, Integer> LONGEST =
-      Map.of(
-          Type.WKS,
-          512,
-          Type.NXT,
-          512,
-          Type.APL,
-          512,
-          Type.NSEC,
-          512,
-          Type.NSEC3,
-          512,
-          CSYNC,
-          512,
-          Type.SVCB,
-          4096,
-          Type.HTTPS,
-          4096,
-          Type.HIP,
-          4096);
+      Map.ofEntries(
+          Map.entry(Type.APL, 512),
+          Map.entry(Type.ATMA, 512),
+          Map.entry(CSYNC, 512),
+          Map.entry(Type.NSAP, 512),
+          Map.entry(Type.NSEC, 512),
+          Map.entry(Type.NSEC3, 512),
+          Map.entry(Type.NXT, 512),
+          Map.entry(Type.WKS, 512),
+          Map.entry(Type.HIP, 4096),
+          Map.entry(Type.HTTPS, 4096),
+          Map.entry(Type.SVCB, 4096));
 
   /**
    * Of one record, in octets. named takes what just fits into an UPDATE, and then cannot transfer
@@ -67,9 +60,10 @@ public final class AddedRecords {
   }
 
   /**
-   * Says which has a list, of types, ports or addresses, that is too long, if one has. BIND 9.18
-   * makes text of all that goes into its journal, or comes out of it, in a time that grows with the
-   * square of the length: seconds for one full bitmap, at each member, and again at each takeover.
+   * Says which has a list, of types, ports, addresses or digits, that is too long, if one has. BIND
+   * 9.18 makes text of all that goes into its journal, or comes out of it, in a time that grows
+   * with the square of the length: seconds for one full bitmap, at each member, and again at each
+   * takeover.
    */
   public static Optional<String> tooLongAList(byte[] update) {
     RecordCursor record = new RecordCursor(update);

@@ -55,6 +55,11 @@ public final class NamedLog {
     public boolean tellsOfAJournalApart() {
       return severity == Severity.ERROR && JOURNAL_APART.matcher(text).matches();
     }
+
+    /** Whether a client can cause any number of such lines. */
+    boolean isOfAClient() {
+      return OF_A_CLIENT.matcher(text).lookingAt();
+    }
   }
 
   /** How a transfer into this named ended. */
@@ -92,7 +97,8 @@ public final class NamedLog {
 
   /** Of a request; or of a record whose target has no address, at each loading of its zone. */
   private static final Pattern OF_A_CLIENT =
-      Pattern.compile("client |zone \\S+: \\S+/(MX|NS|SRV) '|.* non-terminal wildcard$");
+      Pattern.compile(
+          "client |zone \\S+: \\S+/(MX|NS|SRV) '|.* (non-terminal wildcard|\\(check-names\\) ?)$");
 
   private static final String TRANSFERS_IN = "xfer-in";
 
@@ -118,7 +124,7 @@ public final class NamedLog {
   /** Takes a line as named wrote it. */
   public void accept(String raw) {
     Line line = parse(raw);
-    if (!OF_A_CLIENT.matcher(line.text).lookingAt() || ofClients.admits()) {
+    if (!line.isOfAClient() || ofClients.admits()) {
       Logger logger = LoggerFactory.getLogger("named." + line.category);
       logger.atLevel(loggedAs(line)).log(line.text);
     }

@@ -27,6 +27,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NULLRecord;
@@ -304,12 +306,14 @@ class GatewayUpdateTest {
     otherIsAnswered.countDown();
   }
 
-  /** A CSYNC record with thousands of types: each named would work on it for seconds. */
-  @Test
-  void aRecordWithAVeryLongListIsRefused() throws Exception {
+  /** As CSYNC with thousands of types: each named would work on it for seconds. */
+  @ParameterizedTest
+  @ValueSource(ints = {62, Type.ATMA})
+  void aRecordWithAVeryLongListIsRefused(int type) throws Exception {
     Member leader = scene.leader(patient());
     Message update = update(7);
-    update.addRecord(Record.newRecord(Wire.ZONE, 62, DClass.IN, 60, new byte[513]), Section.UPDATE);
+    update.addRecord(
+        Record.newRecord(Wire.ZONE, type, DClass.IN, 60, new byte[513]), Section.UPDATE);
 
     assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
     assertThat(leader.named.received()).isEmpty();

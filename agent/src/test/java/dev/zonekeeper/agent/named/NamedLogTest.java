@@ -56,6 +56,16 @@ class NamedLogTest {
         .isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zone t.test/IN: a.t.test/NS: a_b.test: bad name (check-names) ",
+        "zone t.test/IN: a_b.t.test/A: bad owner name (check-names)"
+      })
+  void anybodyCanHaveItComplainOfAName(String text) {
+    assertThat(NamedLog.parse("general: error: " + text).isOfAClient()).isTrue();
+  }
+
   @Test
   void severitiesBecomeOurs() {
     assertThat(Severity.CRITICAL.level()).isEqualTo(Level.ERROR);
