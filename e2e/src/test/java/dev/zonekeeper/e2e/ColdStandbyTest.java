@@ -360,6 +360,23 @@ final class ColdStandbyTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void so_is_one_whose_volume_has_become_read_only(boolean hasAJournal) throws IOException {
+    try (Leader leader = new Leader(1).serving()) {
+      if (hasAJournal) {
+        leader.add("first.example.com A " + ADDRESS).expect(0);
+      }
+      Path written = volume.resolve(hasAJournal ? "term-1/example.com.jnl" : "term-1");
+      assertThat(written.toFile().setReadOnly()).isTrue();
+
+      assertThat(leader.add("second.example.com A " + ADDRESS).exit()).isNotZero();
+
+      await().atMost(LocalCluster.HEALING).until(() -> !leader.start.process().isAlive());
+      assertThat(written.toFile().setWritable(true)).isTrue();
+    }
+  }
+
   @Test
   void what_cannot_be_deleted_of_an_old_term_is_put_aside() throws IOException {
     Path backup = Files.createDirectories(volume.resolve("term-1/backup"));
