@@ -105,9 +105,9 @@ data:
     look
     [ -z "$last" ] || cp -R "$volume/term-$last/." .
     check
-    # On another port: after a restart of the node the Service may still lead here, and this copy is thrown away.
+    # At no address, or another port: after a restart of the node the Service may still lead here, and this copy is thrown away.
     umask 077
-    named-checkconf -p /etc/cold/named.conf | sed -E '/^\//d; /^\s*listen-on/s/ port [0-9]+//' >.conf # without warnings
+    named-checkconf -p /etc/cold/named.conf | sed -E '/^\//d; /^\s*listen-on/s/[{]$/{ !any;/' >.conf # without warnings
     named -g -p 10054 -c "$PWD/.conf" 2>.log &
     while kill -0 $! 2>/dev/null && ! grep -qs ' running$' .log; do sleep 0.2; done
     kill $! 2>/dev/null || true

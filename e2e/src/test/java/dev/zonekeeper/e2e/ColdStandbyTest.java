@@ -252,9 +252,10 @@ final class ColdStandbyTest {
 
   @Test
   void the_trial_does_not_listen_where_the_service_sends_updates() throws IOException {
-    assertThat(trial().expect(0).out().lines().filter(line -> line.contains("listening on")))
-        .isNotEmpty()
-        .allMatch(line -> line.endsWith("#" + trialPort));
+    String alsoByTls = "listen-on tls ephemeral { any; }; recursion no;";
+    files.put("named.conf", files.get("named.conf").asText().replace("recursion no;", alsoByTls));
+
+    assertThat(trial().expect(0).out()).contains(" running").doesNotContain("listening on IP");
   }
 
   @Test
