@@ -268,7 +268,7 @@ final class DisksTest {
         }
       }
 
-      cluster.awaitWhole();
+      cluster.awaitStatus("all are in sync again", s -> s.inSync().size() == 3);
       writers.stopAndCheck(cluster);
     }
   }
