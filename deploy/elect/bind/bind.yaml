@@ -157,10 +157,11 @@ data:
     mv -T "$new" "term-$ZONEKEEPER_TERM"
     sync .
     cd "term-$ZONEKEEPER_TERM"
-    # A journal that could not be written may have an update that named has not; and named would keep the lead, and take none.
+    # named goes on, and would keep the lead, without a zone that is beyond this pod's limits, and with a journal that
+    # could not be written. That may even have an update that named has not.
     pass_log_on() {
       trap '' TERM INT QUIT
-      local failed='[^ ]+[.]jnl: (create|open|read|seek|write|flush|fsync): |malformed transaction: '
+      local failed='[^ ]+[.]jnl: (create|open|read|seek|write|flush|fsync): |malformed transaction: |zone [^ ]+: not loaded due to'
       tee -p >(LC_ALL=C grep -Eqa "^[^ ]+ [^ ]+ ([a-z]+: )*($failed)" && kill -KILL $$) >&2
     }
     exec named -f -g -c /etc/cold/named.conf 2> >(pass_log_on)

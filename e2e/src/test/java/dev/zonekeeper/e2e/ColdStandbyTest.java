@@ -378,6 +378,27 @@ final class ColdStandbyTest {
     }
   }
 
+  /** As in a rollout that raises the limit. Only named itself applies that one. */
+  @Test
+  void so_is_one_that_cannot_load_a_zone() throws IOException {
+    String conf = files.get("named.conf").asText();
+    try (Leader leader = new Leader(1).serving()) {
+      leader.add("two.example.com A 192.0.2.1").expect(0);
+      leader.add("two.example.com A 192.0.2.2").expect(0);
+    }
+
+    files.put("named.conf", conf.replace("recursion no;", "recursion no; max-records-per-type 1;"));
+    try (Leader strict = new Leader(2)) {
+      strict.awaitLine("not loaded due to errors.");
+      await().atMost(LocalCluster.HEALING).until(() -> !strict.start.process().isAlive());
+    }
+
+    files.put("named.conf", conf);
+    try (Leader next = new Leader(3).serving()) {
+      assertThat(Answers.at(next.address, "two.example.com", "A")).hasSize(2);
+    }
+  }
+
   @Test
   void what_cannot_be_deleted_of_an_old_term_is_put_aside() throws IOException {
     Path backup = Files.createDirectories(volume.resolve("term-1/backup"));
