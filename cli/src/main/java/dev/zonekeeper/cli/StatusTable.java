@@ -23,7 +23,7 @@ final class StatusTable {
                 status.file().name(),
                 status.epoch(),
                 status.leader().map(name -> name + " leads").orElse("nobody leads"),
-                status.inSync().isEmpty() ? "nobody" : String.join(" ", status.inSync()),
+                status.stillInSync().isEmpty() ? "nobody" : String.join(" ", status.stillInSync()),
                 status.file().minInSync()));
     text.append('\n').append(columns(members(status)));
     text.append('\n').append(columns(zones(status)));
@@ -73,7 +73,7 @@ final class StatusTable {
   }
 
   private static String inSync(ClusterStatus status, MemberStatus member) {
-    if (status.inSync().contains(member.name())) {
+    if (status.stillInSync().contains(member.name())) {
       return "yes";
     }
     return member.mayLead() ? "NO" : "-";

@@ -65,6 +65,10 @@ class AdviceTest {
   }
 
   private static String lossAtFirst(Set<MemberId> inSync, MemberStatus... members) {
+    return Loss.inWords(status(inSync, members), FIRST.name());
+  }
+
+  private static ClusterStatus status(Set<MemberId> inSync, MemberStatus... members) {
     Lease lease =
         new Lease(
             Optional.empty(),
@@ -75,9 +79,26 @@ class AdviceTest {
             inSync,
             Set.of(),
             Optional.empty());
-    return Loss.inWords(
-        new ClusterStatus(CLUSTER, Optional.empty(), Optional.of(lease), List.of(members)),
-        FIRST.name());
+    return new ClusterStatus(CLUSTER, Optional.empty(), Optional.of(lease), List.of(members));
+  }
+
+  @Test
+  void who_has_another_disk_than_the_lease_names_is_not_shown_as_in_sync() {
+    String table =
+        StatusTable.render(
+            status(
+                Set.of(
+                    new MemberId(FIRST.name(), "this-disk"),
+                    new MemberId(SECOND.name(), "this-disk"),
+                    new MemberId(THIRD.name(), "another")),
+                having(FIRST, Map.of()),
+                silent(SECOND),
+                having(THIRD, Map.of())));
+
+    assertThat(table)
+        .contains("in sync: demo-primary-0 demo-primary-1 (at least")
+        .containsPattern("demo-primary-1 +standby +NO +yes ")
+        .containsPattern("demo-primary-2 +standby +yes +NO ");
   }
 
   @Test

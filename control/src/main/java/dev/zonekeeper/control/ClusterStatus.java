@@ -9,6 +9,7 @@ import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -65,6 +66,15 @@ public record ClusterStatus(
   /** The names in the lease's in-sync set. */
   public List<String> inSync() {
     return lease.map(l -> List.copyOf(l.inSyncNames())).orElse(List.of());
+  }
+
+  /** Those of them that do not say themselves that they have other data by now. */
+  public List<String> stillInSync() {
+    List<String> names = new ArrayList<>(inSync());
+    members.stream()
+        .filter(member -> member.answers() && !isInSync(member))
+        .forEach(member -> names.remove(member.name()));
+    return names;
   }
 
   /** Those of them that are up, in the order of the file. */

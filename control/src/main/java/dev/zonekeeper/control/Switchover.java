@@ -89,9 +89,7 @@ public final class Switchover {
     }
     String leader = status.leader().get();
     if (to.isEmpty()) {
-      return status.members().stream()
-          .filter(m -> m.healthy() && status.inSync().contains(m.name()))
-          .map(MemberStatus::name)
+      return status.inSyncAndUp().stream()
           .filter(name -> !name.equals(leader))
           .findFirst()
           .orElseThrow(() ->
@@ -107,7 +105,7 @@ public final class Switchover {
     if (!member.mayLead()) {
       throw OperationFailed.refused(wanted + " is a secondary; only primary members may lead");
     }
-    if (!status.inSync().contains(wanted)) {
+    if (!status.stillInSync().contains(wanted)) {
       throw OperationFailed.refused(
           wanted + " is not in sync, so acknowledged updates could be lost: " + member.why());
     }
