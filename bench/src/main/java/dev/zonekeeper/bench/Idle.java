@@ -13,6 +13,8 @@ final class Idle implements Benchmark {
   /** A hundredth of a second is a percent of it. */
   private static final int MICROS_PER_PERCENT = 10_000;
 
+  private static final int LIMIT_PERCENT = 3;
+
   @Override
   public String id() {
     return "idle";
@@ -33,15 +35,16 @@ final class Idle implements Benchmark {
         ProcessorTime.start(Target.leader(status, cluster.key(), Workbench.ZONE).processes());
     Thread.sleep(span);
     Map<String, Double> micros = used.microsPer(span.toSeconds());
-    double all = micros.values().stream().mapToDouble(Double::doubleValue).sum();
+    double percent =
+        micros.values().stream().mapToDouble(Double::doubleValue).sum() / MICROS_PER_PERCENT;
     return List.of(
         new Row(
             "five idle members, of one processor",
-            "%.1f %%".formatted(all / MICROS_PER_PERCENT),
+            "%.1f %%".formatted(percent),
             "",
             "",
-            "",
-            Verdict.SEEN,
+            "<= " + LIMIT_PERCENT + " %",
+            Verdict.of(percent <= LIMIT_PERCENT),
             List.of("processor µs per second: " + ProcessorTime.shown(micros))));
   }
 }

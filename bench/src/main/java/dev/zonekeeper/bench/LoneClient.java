@@ -11,7 +11,7 @@ import java.util.List;
 
 /** One client that sends one update after the other. */
 final class LoneClient implements Benchmark {
-  private static final double LIMIT_MILLIS = 5;
+  private static final double LIMIT_MILLIS = 0.8;
 
   @Override
   public String id() {

@@ -22,6 +22,7 @@ final class Sizes implements Benchmark {
   /** Takes minutes, so a quick run leaves it out. */
   private static final int MOST_RECORDS = 1_000_000;
 
+  private static final double LIMIT_MILLIS = 1_000;
   private static final List<Integer> ZONES = List.of(1, 100);
   private static final Name SIZED = Name.fromConstantString("sized.example.");
 
@@ -106,13 +107,16 @@ final class Sizes implements Benchmark {
     List<Double> gaps = takeovers(bench, cluster, zone, what, ledgers);
     String found = Acknowledged.check(cluster, ledgers);
     return List.of(
-        seen(what + ": in sync at all three", "%.1f s".formatted(seconds), bareStart, List.of()),
-        seen(
+        seen(what + ": in sync at all three", "%.1f s".formatted(seconds), bareStart),
+        new Row(
             what + ": takeover, median of " + gaps.size(),
             Figures.millis(Figures.median(gaps)),
             "for ever",
+            "",
+            "<= " + Figures.millis(LIMIT_MILLIS),
+            Verdict.of(Figures.median(gaps) <= LIMIT_MILLIS),
             List.of(LeaderCrash.spread(gaps), found)),
-        seen(what + ": resident memory at the leader", memory, bareMemory, List.of()));
+        seen(what + ": resident memory at the leader", memory, bareMemory));
   }
 
   private static List<Double> takeovers(
@@ -141,8 +145,8 @@ final class Sizes implements Benchmark {
     return gaps;
   }
 
-  private static Row seen(String what, String ours, String bare, List<String> notes) {
-    return new Row(what, ours, bare, "", "", Verdict.SEEN, notes);
+  private static Row seen(String what, String ours, String bare) {
+    return new Row(what, ours, bare, "", "", Verdict.SEEN, List.of());
   }
 
   private static double secondsSince(long nanos) {

@@ -16,7 +16,7 @@ import org.xbill.DNS.TextParseException;
 
 /** The leader of 10,000 zones is killed while clients write to all of them in turn. */
 final class TenThousandZones implements Benchmark {
-  private static final double LIMIT_MILLIS = 3_000;
+  private static final double LIMIT_MILLIS = 1_000;
   private static final int STRIDE = 7_919;
 
   @Override

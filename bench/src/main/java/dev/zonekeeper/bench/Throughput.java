@@ -61,7 +61,7 @@ final class Throughput implements Benchmark {
           new Load(256, 1, Change.Kind.REPLACE, false, 8),
           new Load(1_024, 1, Change.Kind.ADD, false, 8),
           new Load(1_024, 1, Change.Kind.REPLACE, false, 8),
-          new Load(64, 50, Change.Kind.REPLACE, false, 0));
+          new Load(64, 50, Change.Kind.REPLACE, false, 1.5));
 
   /**
    * What a client saw of a server in one run.
