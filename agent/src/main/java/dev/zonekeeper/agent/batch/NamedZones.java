@@ -13,7 +13,7 @@ public interface NamedZones {
 
   /**
    * The answer to the question for the records of a name and type in a zone; empty if another zone,
-   * further down, would answer that.
+   * further down, would answer that. What a wildcard answers is in it only if that is little.
    */
   Optional<byte[]> at(Name zone, Name owner, int type) throws IOException, InterruptedException;
 

@@ -9,8 +9,8 @@ import org.xbill.DNS.Name;
 
 /**
  * Some questions to {@code named} about one zone, asked only while that is cheaper than a transfer
- * of the zone. An update may have thousands of names, a wildcard may give each an answer of 64 KiB,
- * and the zone's other updates wait meanwhile.
+ * of the zone. An update may have thousands of names, each may have an answer of 64 KiB, and the
+ * zone's other updates wait meanwhile.
  */
 final class Questions {
   /** So many octets are transferred in the time of one question. */

@@ -55,6 +55,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(30);
   private static final int MAX_UDP = 1232;
 
+  /** Octets. So little is far from each limit, whether a name has it or a wildcard. */
+  private static final int SHORT_ANSWER = 512;
+
   /** BIND's private type for signing that is under way: {@code sig-signing-type}. */
   private static final int SIGNING_STATE = 65_534;
 
@@ -123,7 +126,20 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     query.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL);
     byte[] answer = udp.exchange(query.toWire(), ANSWER_LIMIT);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
+    if ((!isWhole || answer.length > SHORT_ANSWER) && hasNothing(zone, owner)) {
+      query.getHeader().setFlag(Flags.QR);
+      query.getHeader().setFlag(Flags.AA);
+      return Optional.of(query.toWire());
+    }
     return Optional.of(isWhole ? answer : pool.exchange(query.toWire(), ANSWER_LIMIT));
+  }
+
+  /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */
+  private boolean hasNothing(Name zone, Name owner) throws IOException, InterruptedException {
+    Update question = new Update(zone);
+    question.present(owner);
+    key().apply(question, null);
+    return new Message(udp.exchange(question.toWire(), ANSWER_LIMIT)).getRcode() == Rcode.NXDOMAIN;
   }
 
   @Override

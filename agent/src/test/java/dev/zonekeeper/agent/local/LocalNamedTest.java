@@ -9,8 +9,10 @@ import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
+import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.DnsPool;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 
 class LocalNamedTest {
   @TempDir Path folder;
@@ -73,6 +80,31 @@ class LocalNamedTest {
     startAgain();
 
     assertThat(NamedFixture.serial(server, ZONE)).hasValue(last);
+  }
+
+  /** One answer fits into a datagram, the other does not. */
+  @ParameterizedTest
+  @ValueSource(ints = {4, 100})
+  void aNameHasNotWhatAWildcardAnswersForIt(int count) throws Exception {
+    List<Record> records = new ArrayList<>();
+    for (String owner : List.of("*", "there")) {
+      for (int i = 0; i < count; i++) {
+        records.add(
+            new TXTRecord(Name.fromString(owner, ZONE), DClass.IN, 60, i + "x".repeat(200)));
+      }
+    }
+    SOARecord before = local.change(local.soa(ZONE).orElseThrow(), List.of(), records);
+
+    assertThat(textsAt("new")).isZero();
+    assertThat(textsAt("there")).isEqualTo(count);
+    assertThat(textsAt("*")).isEqualTo(count);
+    assertThat(local.soa(ZONE)).contains(before);
+  }
+
+  private int textsAt(String label) throws Exception {
+    Name owner = Name.fromString(label, ZONE);
+    return UpdateExtent.recordsAt(owner, local.at(ZONE, owner, Type.TXT).orElseThrow())
+        .orElseThrow();
   }
 
   private long raiseByOne() throws Exception {
