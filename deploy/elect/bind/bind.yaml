@@ -71,6 +71,8 @@ data:
           echo "a zone begins with one file: if an included one changed, the journal would no longer fit" >&2
           exit 1
         fi
+        # As named will write it: what $GENERATE makes is checked only then.
+        if named-checkzone -q -i none -s full -o .first -- "$zone" "./$zone"; then mv .first "./$zone"; else rm -f .first; fi
       done
       named-checkconf -zj /etc/cold/named.conf
     }

@@ -300,6 +300,15 @@ final class ColdStandbyTest {
     assertThat(trial().expect(1).err()).contains("a zone begins with one file");
   }
 
+  /** named takes such names from there, and not from the file that it writes later. */
+  @Test
+  void nor_with_generated_names_that_are_no_host_names() throws IOException {
+    String zone = files.get("example.com").asText();
+    files.put("example.com", zone + "$GENERATE 1-3 dhcp_$ A 192.0.2.$\n");
+
+    assertThat(trial().expect(1).out()).contains("dhcp_1.example.com", "check-names");
+  }
+
   @Test
   void nor_with_a_zone_that_named_would_sign() throws IOException {
     String conf = files.get("named.conf").asText();
