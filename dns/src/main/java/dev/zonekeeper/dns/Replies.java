@@ -73,10 +73,21 @@ public final class Replies {
     };
   }
 
-  /** Whether nothing is wrong with the signature of a request but its time (BADTIME). */
-  public boolean isUntimely(byte[] request) {
+  /**
+   * What is wrong with the signature of a request that a server with other keys, or at another
+   * time, might take, in words: the key's name and BADKEY, BADSIG or BADTIME. Empty if nothing is,
+   * or if it is no whole HMAC.
+   */
+  public Optional<String> wrongForUs(byte[] request) {
     return Authentication.of(request, keys.get(), clock) instanceof Authentication.Wrong wrong
-        && wrong.error() == TsigError.BADTIME;
+            && HmacAlgorithm.mayHaveMade(wrong.tsig())
+        ? Optional.of("key " + wrong.tsig().key() + ": " + wrong.error())
+        : Optional.empty();
+  }
+
+  /** NOTAUTH and what is wrong with the signature, just as {@code named} says it. */
+  public byte[] notAuth(byte[] request) {
+    return answer(request, Rcode.NOTAUTH, 0, new byte[0]);
   }
 
   /** Whether a request is from somebody who has one of our keys. */

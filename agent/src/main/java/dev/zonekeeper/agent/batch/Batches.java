@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
+import dev.zonekeeper.agent.log.LogLimit;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DeletedRecords;
 import dev.zonekeeper.dns.ExtendedError;
@@ -26,19 +27,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.Rcode;
 
 /**
  * The way of updates to {@code named}, on which those that wait for the same zone, signed with the
  * same key, become one, and are committed as one: {@code named} waits for the disk twice per
  * UPDATE, whatever is in it. Each client gets the answer that it would have got alone.
  *
- * <p>We verify the signatures ourselves for that. What is not signed with a key that we have, or
- * not as it should be (but for the time), goes to {@code named} as it is and at once, and so does
- * {@code named}'s answer to it.
+ * <p>We verify the signatures ourselves for that, and refuse a wrong HMAC. What has none, or a part
+ * of one, goes to {@code named} as it is and at once, and so does {@code named}'s answer to it.
  */
 public final class Batches implements Updates {
+  private static final Logger LOG = LoggerFactory.getLogger(Batches.class);
+
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
   private static final int AT_NAMED = 64;
 
@@ -48,9 +51,6 @@ public final class Batches implements Updates {
   /** Beside the zone's queue it could meet a record that came after named had looked. */
   private static final ExtendedError DELETION_NEEDS_A_KEY =
       new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
-
-  private static final ExtendedError UNTIMELY =
-      new ExtendedError(ExtendedError.PROHIBITED, "it was signed at another time");
 
   private final Doubts named;
   private final Exchanger strangers;
@@ -63,6 +63,8 @@ public final class Batches implements Updates {
   private final Semaphore places = new Semaphore(AT_NAMED, true);
   private final Semaphore placesOfStrangers = new Semaphore(STRANGERS);
   private final Refusals refusals = new Refusals();
+  private final LogLimit wrongSignatures =
+      new LogLimit(System::nanoTime, more -> LOG.info("{} more updates got NOTAUTH", more));
 
   /** Those with clients in them. */
   private final Map<Name, Queue> queues = new ConcurrentHashMap<>();
@@ -137,10 +139,14 @@ public final class Batches implements Updates {
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
     }
-    // A moment later named may take for good a time that is not yet, and nobody has looked at the
-    // size.
-    if (replies.isUntimely(message)) {
-      return replies.error(message, Rcode.NOTAUTH, UNTIMELY);
+    // Past all safeguards named might take it: a key that it has yet to forget, a time that is not
+    // yet.
+    Optional<String> wrong = replies.wrongForUs(message);
+    if (wrong.isPresent()) {
+      if (wrongSignatures.admits()) {
+        LOG.info("zone {}: an update gets NOTAUTH, {}", seen.name(), wrong.get());
+      }
+      return replies.notAuth(message);
     }
     if (ClientUpdate.of(request, keys.get(), clock).isPresent()) {
       throw new NotSentException("its signature has become good just now");

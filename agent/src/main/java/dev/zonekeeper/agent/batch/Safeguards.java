@@ -21,6 +21,9 @@ import org.xbill.DNS.Type;
  * more memory than a member has, or leave a zone that no next leader loads.
  */
 final class Safeguards {
+  private static final ExtendedError NO_RIGHTS =
+      new ExtendedError(ExtendedError.PROHIBITED, "the key may change nothing in this zone");
+
   private static final ExtendedError TOO_LARGE =
       new ExtendedError(
           ExtendedError.PROHIBITED,
@@ -80,9 +83,8 @@ final class Safeguards {
   }
 
   /**
-   * What to answer to such an update; empty if it may go to named, which refuses those without
-   * rights at once. To be asked when no other update of the zone is at named: what that adds would
-   * not be counted.
+   * What to answer to such an update; empty if it may go to named. To be asked when no other update
+   * of the zone is at named: what that adds would not be counted.
    *
    * @throws NotSentException it is not known whether it is one
    */
@@ -93,15 +95,15 @@ final class Safeguards {
     }
     boolean mayBeTooLarge = update.mostChanged() > LargeChanges.MOST;
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
-    if ((mayBeTooLarge || mayHaveTooManyTypes)
-        && !hasRights.test(update.key().name(), update.zone())) {
-      return Optional.empty();
-    }
+    DsAtNameServer ds = dsAddedBy(List.of(update));
     ExtendedError why;
     try {
+      if ((mayBeTooLarge || mayHaveTooManyTypes || ds.isConcerned()) && !hasRights(update)) {
+        return refusalWithoutALook(update);
+      }
       if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
         why = TOO_MANY_TYPES;
-      } else if (givesDsToNameServer(List.of(update), arrived)) {
+      } else if (givesDsToNameServer(update.zone(), ds, arrived)) {
         why = DS_AT_NAME_SERVER;
       } else if (largeChanges.isTooLarge(update, arrived)) {
         why = TOO_LARGE;
@@ -121,6 +123,18 @@ final class Safeguards {
     return Optional.of(replies.error(update.message(), Rcode.REFUSED, why));
   }
 
+  /** Not left to named: that may have been given the rights just now. */
+  private Optional<byte[]> refusalWithoutALook(ClientUpdate update)
+      throws IOException, InterruptedException {
+    return zones
+        .soa(update.zone())
+        .map(_ -> replies.error(update.message(), Rcode.REFUSED, NO_RIGHTS));
+  }
+
+  private boolean hasRights(ClientUpdate update) {
+    return hasRights.test(update.key().name(), update.zone());
+  }
+
   /** named has taken it, or may have. */
   void isApplied(ClientUpdate update) {
     if (TypesAtNames.mayBeTooMany(update.message())) {
@@ -137,10 +151,13 @@ final class Safeguards {
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
     try {
       long now = System.nanoTime();
+      ClientUpdate first = updates.getFirst();
+      DsAtNameServer ds = dsAddedBy(updates);
       boolean may =
           updates.stream().noneMatch(doubts::mayUndo)
               && largeChanges.changeFewTogether(updates)
-              && !givesDsToNameServer(updates, now)
+              && (!ds.isConcerned() || hasRights(first))
+              && !givesDsToNameServer(first.zone(), ds, now)
               && largeRrsets.admit(updates, now);
       if (may) {
         updates.forEach(looks::count);
@@ -158,21 +175,24 @@ final class Safeguards {
     return types.areTooMany();
   }
 
-  private boolean givesDsToNameServer(List<ClientUpdate> updates, long arrived)
-      throws IOException, InterruptedException {
-    ClientUpdate first = updates.getFirst();
-    DsAtNameServer ds = new DsAtNameServer(first.zone());
+  private static DsAtNameServer dsAddedBy(List<ClientUpdate> updates) {
+    DsAtNameServer ds = new DsAtNameServer(updates.getFirst().zone());
     updates.forEach(update -> ds.takeAdded(update.message()));
-    if (!ds.isConcerned() || !hasRights.test(first.key().name(), first.zone())) {
+    return ds;
+  }
+
+  private boolean givesDsToNameServer(Name zone, DsAtNameServer ds, long arrived)
+      throws IOException, InterruptedException {
+    if (!ds.isConcerned()) {
       return false;
     }
-    if (doubts.areOfDsOrNs(first.zone())) {
+    if (doubts.areOfDsOrNs(zone)) {
       throw new IOException("named may yet apply another change of DS or NS records");
     }
     // By its type: in a zone that is not signed, named leaves DS out of an answer for all types.
-    looks.lookAt(first.zone(), List.copyOf(ds.servers()), Type.DS, arrived, ds::take);
+    looks.lookAt(zone, List.copyOf(ds.servers()), Type.DS, arrived, ds::take);
     if (ds.isDsAdded()) {
-      zones.at(first.zone(), first.zone(), Type.NS).ifPresent(ds::take);
+      zones.at(zone, zone, Type.NS).ifPresent(ds::take);
     }
     return ds.found().isPresent();
   }

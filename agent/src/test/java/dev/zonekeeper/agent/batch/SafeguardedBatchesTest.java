@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +48,36 @@ class SafeguardedBatchesTest extends WithBatches {
 
     assertThat(read(commit(update)).getRcode()).isEqualTo(Rcode.NOTAUTH);
     assertThat(sent).isEmpty();
+  }
+
+  /** A key is removed, or gets another secret, and named has yet to read that. */
+  @ParameterizedTest
+  @CsvSource({"true, 16", "false, 17"})
+  void what_is_signed_with_a_key_that_was_does_not_reach_named(boolean hasSameName, int error)
+      throws Exception {
+    String name = hasSameName ? Updates.KEY.name().toString() : "removed";
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(Updates.name("a"), Type.TXT, 60, "text");
+    update.setTSIG(TsigKey.generate(name, new SecureRandom()).tsig());
+
+    Message answer = read(commit(update.toWire(65_535)));
+
+    assertThat(answer.getRcode()).isEqualTo(Rcode.NOTAUTH);
+    assertThat(answer.getTSIG().getError()).isEqualTo(error);
+    assertThat(sent).isEmpty();
+  }
+
+  /** named has read of the rights before the agent counts on that. */
+  @Test
+  void nor_does_a_ds_record_of_a_key_that_has_no_rights_yet() throws Exception {
+    hasRights = false;
+    Update ds = new Update(NamedFixture.ZONE);
+    ds.add(Updates.name("ns"), Type.DS, 60, "1 8 2 " + "ab".repeat(32));
+
+    List<FutureTask<byte[]>> answers =
+        atOnce(List.of(Updates.adding("first"), Updates.signed(ds), Updates.adding("b")));
+
+    assertThat(read(answers.get(1).get()).getRcode()).isEqualTo(Rcode.REFUSED);
   }
 
   /** named would take it then, and nobody would have looked at what it is. */
@@ -232,15 +264,14 @@ class SafeguardedBatchesTest extends WithBatches {
 
   /** To find out how large it is takes time, which the zone's own clients need. */
   @Test
-  void a_large_update_without_rights_is_refused_by_named_alone() throws Exception {
+  void a_large_update_without_rights_is_refused_without_a_look() throws Exception {
     hasRights = false;
-    named = (message, timeout) -> answer(message, Rcode.REFUSED);
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     soa.has(texts(100, names));
 
-    commit(Updates.deleting(names));
-
-    assertThat(sent).hasSize(1);
+    assertThat(read(commit(Updates.deleting(names))).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
+    assertThat(soa.questions() + soa.transfers()).isZero();
     assertThat(tooLarge).isEmpty();
   }
 
