@@ -108,7 +108,10 @@ final class Judge {
         judged(updates);
         yield Optional.of(new Verdict(true, ClientUpdate::applied));
       }
-      case REFUSED -> Optional.empty();
+      case REFUSED -> {
+        safeguards.comeAgain(updates);
+        yield Optional.empty();
+      }
       case UNKNOWN -> throw new OutcomeUnknownException("an answer to " + id + " is not named's");
     };
   }

@@ -41,11 +41,19 @@ final class LargeRrsets {
   /** Octets of a zone that is transferred for each lot that falls on a hidden RRset. */
   private static final int SMALL_ZONE = 1 << 20;
 
-  private record Writer(Name key, Name zone) {}
+  private record Writer(Name key, Name zone) {
+    static Writer of(List<ClientUpdate> updates) {
+      return new Writer(updates.getFirst().key().name(), updates.getFirst().zone());
+    }
+  }
 
   private final NamedZones zones;
   private final BiPredicate<Name, Name> hasRights;
   private final Map<Writer, Long> taken = new HashMap<>();
+
+  /** What each has taken when it was admitted last. */
+  private final Map<Writer, Long> last = new HashMap<>();
+
   private long free;
   private long since;
 
@@ -59,13 +67,13 @@ final class LargeRrsets {
   }
 
   /**
-   * Whether updates may go to named as one. If so they are counted, whatever it will say.
+   * Whether updates may go to named as one. If so they are counted.
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param nanos now, as by {@link System#nanoTime}
    */
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
-    Writer writer = new Writer(updates.getFirst().key().name(), updates.getFirst().zone());
+    Writer writer = Writer.of(updates);
     List<byte[]> messages = updates.stream().map(ClientUpdate::message).toList();
     if (!isCounted(writer, nanos) && !drawsLarge(writer, messages)) {
       return true;
@@ -73,6 +81,16 @@ final class LargeRrsets {
     RrsetCopies copies = new RrsetCopies(messages);
     ask(writer.zone, copies).forEach(copies::assumeLargest);
     return take(writer, copies.octets());
+  }
+
+  /** Those that were admitted last have changed nothing, and will come again. */
+  synchronized void takeBack(List<ClientUpdate> updates) {
+    Writer writer = Writer.of(updates);
+    Long octets = last.remove(writer);
+    if (octets != null) {
+      taken.merge(writer, -octets, Long::sum);
+      free += octets;
+    }
   }
 
   private boolean drawsLarge(Writer writer, List<byte[]> messages)
@@ -131,6 +149,7 @@ final class LargeRrsets {
 
   private void begin(long nanos) {
     taken.clear();
+    last.clear();
     free = ALL;
     since = nanos;
   }
@@ -142,6 +161,7 @@ final class LargeRrsets {
       return false;
     }
     taken.put(writer, his);
+    last.put(writer, more);
     free -= more;
     return true;
   }

@@ -168,6 +168,11 @@ final class Safeguards {
     }
   }
 
+  /** named has refused those that went together, and each will be asked about again. */
+  void comeAgain(List<ClientUpdate> updates) {
+    largeRrsets.takeBack(updates);
+  }
+
   private boolean hasTooManyTypes(ClientUpdate update, long arrived)
       throws IOException, InterruptedException {
     TypesAtNames types = TypesAtNames.addedBy(update.message());

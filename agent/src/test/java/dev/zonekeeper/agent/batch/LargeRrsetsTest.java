@@ -53,6 +53,17 @@ class LargeRrsetsTest {
   }
 
   @Test
+  void a_batch_that_comes_again_in_halves_counts_once() throws Exception {
+    byte[] update = deleting("z", text("large"), MANY);
+    for (int i = 0; i < 10; i++) {
+      admits(update, 0);
+      limit.takeBack(List.of(Updates.read(update)));
+    }
+
+    assertThat(admitted(update)).isEqualTo(2048);
+  }
+
+  @Test
   void there_is_more_when_named_has_written_the_zone() throws Exception {
     byte[] update = deleting("z", text("large"), MANY);
     admitted(update);
