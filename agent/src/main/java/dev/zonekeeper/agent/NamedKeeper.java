@@ -265,6 +265,7 @@ final class NamedKeeper {
       try {
         server.apply(role, next.serving());
         plan = next;
+        files.areServed();
       } finally {
         files.ids(plan.ids());
         answered = plan.names();

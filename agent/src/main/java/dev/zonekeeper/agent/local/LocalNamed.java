@@ -121,6 +121,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     if (files.isInZoneBelow(zone, owner)) {
       return Optional.empty();
     }
+    byte[] answer = ask(zone, owner, type);
+    return files.isInZoneBelow(zone, owner) ? Optional.empty() : Optional.of(answer); // a new one
+  }
+
+  private byte[] ask(Name zone, Name owner, int type) throws IOException, InterruptedException {
     Message query = Message.newQuery(Record.newRecord(owner, type, DClass.IN));
     query.getHeader().unsetFlag(Flags.RD);
     query.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL);
@@ -129,9 +134,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     if ((!isWhole || answer.length > SHORT_ANSWER) && hasNothing(zone, owner)) {
       query.getHeader().setFlag(Flags.QR);
       query.getHeader().setFlag(Flags.AA);
-      return Optional.of(query.toWire());
+      return query.toWire();
     }
-    return Optional.of(isWhole ? answer : pool.exchange(query.toWire(), ANSWER_LIMIT));
+    return isWhole ? answer : pool.exchange(query.toWire(), ANSWER_LIMIT);
   }
 
   /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */

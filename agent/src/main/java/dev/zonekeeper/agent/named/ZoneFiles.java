@@ -61,6 +61,7 @@ public final class ZoneFiles {
   private final Quarantine quarantine;
   private final JournalNotes journals;
   private volatile Map<Name, String> ids = Map.of();
+  private volatile Set<Name> maybeServed = Set.of();
 
   /** Names of files of zones that are being made, and that no catalog has yet. */
   private final Set<String> begun = ConcurrentHashMap.newKeySet();
@@ -187,14 +188,22 @@ public final class ZoneFiles {
 
   /** From now on a name means the zone with this id. */
   public void ids(Map<Name, String> now) {
+    Set<Name> either = new HashSet<>(maybeServed);
+    either.addAll(now.keySet());
+    maybeServed = either;
     ids = Map.copyOf(now);
   }
 
-  /** Whether a name belongs to a zone of this member that lies below the given one. */
+  /** named has read which zones there are, and has no others any more. */
+  public void areServed() {
+    maybeServed = ids.keySet();
+  }
+
+  /** Whether a name belongs to a zone below the given one that named has, or may have. */
   public boolean isInZoneBelow(Name zone, Name owner) {
-    Map<Name, String> now = ids;
+    Set<Name> now = maybeServed;
     for (Name at = owner; at.labels() > zone.labels(); at = new Name(at, 1)) {
-      if (now.containsKey(at)) {
+      if (now.contains(at)) {
         return true;
       }
     }

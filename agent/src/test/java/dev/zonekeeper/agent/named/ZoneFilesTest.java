@@ -282,6 +282,19 @@ class ZoneFilesTest {
   }
 
   @Test
+  void aZoneBelowHidesItsNamesUntilNamedHasReadThatItIsGone() throws Exception {
+    Name below = Name.fromString("below", ZONE);
+    files.ids(Map.of(ZONE, "1", below, "2"));
+    files.areServed();
+
+    files.ids(Map.of(ZONE, "1"));
+    assertThat(files.isInZoneBelow(ZONE, below)).isTrue();
+
+    files.areServed();
+    assertThat(files.isInZoneBelow(ZONE, below)).isFalse();
+  }
+
+  @Test
   void nobodyWaitsUntilAZoneIsSavedThatHasGone() throws Exception {
     files.ids(Map.of(ZONE, "1"));
     FutureTask<Boolean> saved =
