@@ -5,14 +5,9 @@ import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
 import dev.zonekeeper.agent.log.LogLimit;
 import dev.zonekeeper.dns.ClientUpdate;
-import dev.zonekeeper.dns.DeletedRecords;
-import dev.zonekeeper.dns.ExtendedError;
-import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.KeyRing;
-import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.Request;
-import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
@@ -37,7 +32,7 @@ import org.xbill.DNS.Name;
  * UPDATE, whatever is in it. Each client gets the answer that it would have got alone.
  *
  * <p>We verify the signatures ourselves for that, and refuse a wrong HMAC. What has none, or a part
- * of one, goes to {@code named} as it is and at once, and so does {@code named}'s answer to it.
+ * of one, goes the way of {@link Strangers}.
  */
 public final class Batches implements Updates {
   private static final Logger LOG = LoggerFactory.getLogger(Batches.class);
@@ -45,15 +40,8 @@ public final class Batches implements Updates {
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
   private static final int AT_NAMED = 64;
 
-  /** Half of what a zone's updates may be at a time: the others are for those with a key. */
-  private static final int STRANGERS = 500;
-
-  /** Beside the zone's queue it could meet a record that came after named had looked. */
-  private static final ExtendedError DELETION_NEEDS_A_KEY =
-      new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
-
   private final Doubts named;
-  private final Exchanger strangers;
+  private final Strangers strangers;
   private final Commits commits;
   private final Safeguards safeguards;
   private final Judge judge;
@@ -61,7 +49,6 @@ public final class Batches implements Updates {
   private final Supplier<KeyRing> keys;
   private final Clock clock;
   private final Semaphore places = new Semaphore(AT_NAMED, true);
-  private final Semaphore placesOfStrangers = new Semaphore(STRANGERS);
   private final Refusals refusals = new Refusals();
   private final LogLimit wrongSignatures =
       new LogLimit(System::nanoTime, more -> LOG.info("{} more updates got NOTAUTH", more));
@@ -73,8 +60,7 @@ public final class Batches implements Updates {
 
   /**
    * @param named the way to named
-   * @param strangers another, for what nobody has signed with one of the keys: named may be silent
-   *     about some of that, and whoever sends it must not take the places of others
+   * @param strangers another, for what nobody has signed with one of the keys
    * @param zones as that named has them
    * @param hasRights whether a key, the first, may change anything in a zone
    * @param keys those of the clients, as they are when it is asked
@@ -94,9 +80,9 @@ public final class Batches implements Updates {
       Consumer<List<ClientUpdate>> onJudged,
       Consumer<Name> onRefused) {
     this.named = new Doubts(named);
-    this.strangers = strangers;
     this.commits = commits;
     this.replies = new Replies(keys, clock);
+    this.strangers = new Strangers(strangers, commits, replies);
     this.safeguards = new Safeguards(zones, this.named, hasRights, replies, onRefused);
     this.judge =
         new Judge(
@@ -136,46 +122,18 @@ public final class Batches implements Updates {
           OutcomeUnknownException,
           InterruptedException {
     byte[] message = ClientUpdate.withoutTail(request.message());
-    if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
-      throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
-    }
-    // Past all safeguards named might take it: a key that it has yet to forget, a time that is not
-    // yet.
+    // named might take it, past all safeguards: it has yet to forget the key, or the time comes.
     Optional<String> wrong = replies.wrongForUs(message);
     if (wrong.isPresent()) {
       if (wrongSignatures.admits()) {
-        LOG.info("zone {}: an update gets NOTAUTH, {}", seen.name(), wrong.get());
+        LOG.info("an update gets NOTAUTH, {}", wrong.get());
       }
       return replies.notAuth(message);
     }
     if (ClientUpdate.of(request, keys.get(), clock).isPresent()) {
       throw new NotSentException("its signature has become good just now");
     }
-    Optional<byte[]> refusal =
-        DeletedRecords.areJudgedByWhatIsThere(message)
-            ? replies.toStranger(message, DELETION_NEEDS_A_KEY)
-            : Optional.empty();
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
-    try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
-      byte[] answer = batch.send(() -> asStranger(message, timeout));
-      batch.isJudged();
-      batch.commit(JoinedUpdate.isApplied(answer));
-      return answer;
-    }
-  }
-
-  private byte[] asStranger(byte[] message, Duration timeout)
-      throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (!placesOfStrangers.tryAcquire()) {
-      throw new NotSentException("named has enough to do with what no key of ours has signed");
-    }
-    try {
-      return strangers.exchange(message, timeout);
-    } finally {
-      placesOfStrangers.release();
-    }
+    return strangers.commit(request, timeout, progress);
   }
 
   private ZoneQueue enter(Name zone) {

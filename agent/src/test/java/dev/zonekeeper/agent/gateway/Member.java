@@ -1,6 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
-import dev.zonekeeper.agent.batch.Batches;
+import dev.zonekeeper.agent.batch.Strangers;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -10,7 +10,6 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.ServerLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,18 +71,9 @@ final class Member implements AutoCloseable {
     counters.watch(peers, "peer");
   }
 
-  /** They know no key: each update goes as it is, and at once. */
+  /** Each update goes as it is, and at once. */
   private Updates oneByOne(DnsPool toNamed) {
-    return new Batches(
-        toNamed,
-        toNamed,
-        null,
-        commits,
-        (key, zone) -> true,
-        () -> KeyRing.of(List.of()),
-        Clock.systemUTC(),
-        judged -> {},
-        zone -> {});
+    return new Strangers(toNamed, commits, new Replies(KeyRing.of(List.of())));
   }
 
   /** Makes another member known to this one. */
