@@ -346,8 +346,9 @@ IsBeyondRecovery(last) ==
 (***************************************************************************)
 (* The lease is made anew, from the newest copy that any member has kept,  *)
 (* by a member that this names in sync: each of them holds what was        *)
-(* acknowledged. If one of them still leads, it alone does so: else it     *)
-(* could be shown an old lease, and go on. Everybody must have been heard. *)
+(* acknowledged, and stays in sync. If one of them still leads, it alone   *)
+(* does so: else it could be shown an old lease, and go on. Everybody must *)
+(* have been heard.                                                        *)
 (* If somebody knows of a higher epoch than that copy's, a newer lease has *)
 (* been lost: an operator decides.                                         *)
 (***************************************************************************)
@@ -363,7 +364,8 @@ Recover(m) ==
         /\ Id(m) \in last.inSync /\ IsReady(m)
         /\ \/ Mistake = "recovery beside a leader"
            \/ \A o \in Members \ {m} : said[o].id \in last.inSync => ~said[o].leading
-        /\ Propose(m, None, Lease(m, NextEpoch(m, Max(last.epoch, known[m])), 0, {Id(m)}, 0), "take")
+        /\ Propose(m, None, Lease(m, NextEpoch(m, Max(last.epoch, known[m])), 0,
+                                  last.inSync \cap {said[o].id : o \in Members}, 0), "take")
         /\ blind' = (blind \/ IsBeyondRecovery(last))
   /\ UNCHANGED <<disk, view, leads, doubtful, joining, leaving, claims, confirmed, acked, left, newest>>
 

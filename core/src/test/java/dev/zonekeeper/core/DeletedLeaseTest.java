@@ -215,7 +215,19 @@ class DeletedLeaseTest {
     assertThat(b.proposal().holder()).contains("b");
     assertThat(b.proposal().epoch()).isEqualTo(8);
     assertThat(b.proposal().revision()).isEqualTo(41);
-    assertThat(b.proposal().inSync()).containsExactly(B);
+  }
+
+  /** Or nobody could take over from one that makes it, and goes with its disk. */
+  @Test
+  void whoWasInSyncAndHasItsDiskIsInSyncInTheLeaseThatIsMadeAnew() {
+    Lease last = lease(7).inSync(A, B).build();
+    Play b = says(says(withoutLease(B, last, 100), claim(A, last, 90)), claim(C, last, 80));
+    assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B);
+
+    Lease all = lease(7).build();
+    MemberId empty = new MemberId("c", "another");
+    b = says(says(withoutLease(B, all, 100), claim(A, all, 90)), claim(empty, all, 0));
+    assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B);
   }
 
   /** Each takes itself for the best: what it knows of the others is of an earlier moment. */
@@ -463,7 +475,7 @@ class DeletedLeaseTest {
     assertThat(a.role()).isEqualTo(new Role.Contending(true));
     a.writeApplied();
     assertThat(a.role()).isEqualTo(new Role.Promoting(10));
-    assertThat(a.lease().inSync()).containsExactly(A);
+    assertThat(a.waitsFor()).containsExactlyInAnyOrder(B, C);
   }
 
   @Test
