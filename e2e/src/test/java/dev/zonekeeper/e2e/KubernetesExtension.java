@@ -1,5 +1,7 @@
 package dev.zonekeeper.e2e;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -10,9 +12,15 @@ final class KubernetesExtension implements BeforeAllCallback {
 
   private Holder holder = new Holder();
 
-  /** The cluster of the tests, installed and whole. */
+  /**
+   * The cluster of the tests, installed and whole. Once that cannot be had, one test fails and
+   * those after it are skipped: each would wait for minutes, and bury the failure that counts.
+   */
   KubernetesRelease release() {
+    assumeFalse(holder.isBroken, "an earlier test has left the cluster broken");
+    holder.isBroken = true;
     holder.release.install();
+    holder.isBroken = false;
     return holder.release;
   }
 
@@ -35,6 +43,7 @@ final class KubernetesExtension implements BeforeAllCallback {
 
   private static final class Holder implements AutoCloseable {
     private KubernetesRelease release;
+    private boolean isBroken;
 
     @Override
     public void close() {

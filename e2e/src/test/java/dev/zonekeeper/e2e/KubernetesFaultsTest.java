@@ -291,18 +291,23 @@ final class KubernetesFaultsTest {
         });
   }
 
-  /** The tokens of all pods that run are void then. */
+  /**
+   * The tokens of all pods that run are void then: each within ten seconds, for which the API
+   * server remembers it. Until then the lead goes to those whose token still counts.
+   */
   @Test
   @Order(16)
   void members_whose_account_was_made_anew_make_the_lease_again_and_give_a_new_pod_the_lead() {
     DEEDS.whileClientsWrite(
         "the account made anew, the Lease and a standby's volume deleted",
-        (cluster, leader) -> {
+        (cluster, _) -> {
           cluster.remakeAccount();
-          cluster.awaitThat(
-              leader + " is refused",
-              () -> cluster.kubectl("logs", leader).run().out().contains("HTTP 401"));
-          String pod = cluster.standby(leader);
+          for (String member : cluster.podNames("primary")) {
+            cluster.awaitThat(
+                member + " is refused",
+                () -> cluster.kubectl("logs", member).run().out().contains("HTTP 401"));
+          }
+          String pod = cluster.standby(cluster.leader());
           cluster.kubectl("delete", "lease", KubernetesRelease.NAME).run().expect(0);
           cluster.kubectl("delete", "pvc", "data-" + pod, "--wait=false").run().expect(0);
           cluster.kubectl("delete", "pod", pod).run().expect(0);

@@ -318,8 +318,9 @@ class GatewayTransferTest {
     Member leader = scene.leader(patient());
     leader.named.does((message, exchange) -> {
       exchange.part(answer(message, soa(5), address("a")));
+      byte[] filler = filler(message, 16_000);
       for (int i = 0; i < 3000; i++) {
-        exchange.part(filler(message, 16_000));
+        exchange.part(filler);
       }
       exchange.part(answer(message, soa(5)));
     });
