@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
@@ -23,6 +24,9 @@ public final class Replies {
   private static final int OUR_UDP_SIZE = 1232;
 
   private static final int MAX_TEXT = 120; // octets
+
+  /** In the data of a SIG record (RFC 2535 section 4.1). */
+  private static final int SIGNER_AT = 18;
 
   private final Supplier<KeyRing> keys;
   private final Clock clock;
@@ -83,6 +87,24 @@ public final class Replies {
             && HmacAlgorithm.mayHaveMade(wrong.tsig())
         ? Optional.of("key " + wrong.tsig().key() + ": " + wrong.error())
         : Optional.empty();
+  }
+
+  /**
+   * Whether a request has a SIG(0) record (RFC 2931) whose signer has the name of one of our keys.
+   *
+   * @param request at least a header
+   */
+  public boolean hasSig0InTheNameOfAKey(byte[] request) {
+    RecordCursor record = new RecordCursor(request);
+    while (record.next()) {
+      if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
+        Name signer = Wire.name(request, record.dataAt() + SIGNER_AT);
+        if (signer != null && keys.get().find(signer).isPresent()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** NOTAUTH and what is wrong with the signature, just as {@code named} says it. */

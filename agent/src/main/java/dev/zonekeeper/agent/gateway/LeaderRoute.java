@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
  */
 final class LeaderRoute {
   private static final String NO_LEADER = "no leader: ";
+  private static final String HELD_BACK = "held back at the leader: ";
 
   /** What to do with a message once it is known where the leader is. */
   interface Attempt {
@@ -98,7 +99,7 @@ final class LeaderRoute {
       }
       Duration left = Duration.ofNanos(deadline - nanoTime.getAsLong());
       if (!left.isPositive()) {
-        return Answer.notLeader(why.startsWith(NO_LEADER) ? why : NO_LEADER + why); // a peer's
+        return Answer.notLeader(inFull(why, view));
       }
       if (!held) {
         held = true;
@@ -106,6 +107,13 @@ final class LeaderRoute {
       }
       leadership.awaitOther(view, min(wait, left));
     }
+  }
+
+  private static String inFull(String why, Leadership.View view) {
+    if (why.startsWith(NO_LEADER) || why.startsWith(HELD_BACK)) {
+      return why; // a peer's
+    }
+    return (view instanceof Leadership.Here ? HELD_BACK : NO_LEADER) + why;
   }
 
   /** Whether this member leads no more in the epoch in which a message was begun. */

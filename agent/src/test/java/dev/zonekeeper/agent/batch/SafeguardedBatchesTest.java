@@ -28,7 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SIGRecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
@@ -65,6 +68,24 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(answer.getRcode()).isEqualTo(Rcode.NOTAUTH);
     assertThat(answer.getTSIG().getError()).isEqualTo(error);
     assertThat(sent).isEmpty();
+  }
+
+  /** BIND 9.20 would take it for that key's, if somebody has added a KEY record of that name. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void sig0_reaches_named_unless_its_signer_has_the_name_of_a_key(boolean has) throws Exception {
+    Name signer = has ? Updates.KEY.name() : Updates.name("host");
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(Updates.name("a"), Type.TXT, 60, "text");
+    Instant now = Instant.now();
+    update.addRecord(
+        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, signer, new byte[64]),
+        Section.ADDITIONAL);
+
+    int rcode = read(commit(update.toWire())).getRcode();
+
+    assertThat(rcode).isEqualTo(has ? Rcode.REFUSED : Rcode.NOERROR);
+    assertThat(sent).hasSize(has ? 0 : 1);
   }
 
   /** named has read of the rights before the agent counts on that. */

@@ -191,6 +191,18 @@ class GatewayForwardTest {
   }
 
   @Test
+  void whatTheLeaderCannotHandToItsNamedIsNotBlamedOnAnElection() throws Exception {
+    Member leader = scene.leader(patient().withWriteHold(SHORT));
+    Member standby = scene.standby(patient().withWriteHold(SHORT), leader);
+    leader.named.die();
+
+    for (Member member : List.of(leader, standby)) {
+      byte[] answer = scene.udp(member).ask(withEdns(update(7), 1232).toWire());
+      assertThat(why(answer)).startsWith("held back at the leader: ");
+    }
+  }
+
+  @Test
   void anAnswerForWantOfALeaderIsNotRemembered() throws Exception {
     Member member = scene.member(patient().withWriteHold(SHORT));
     Client client = scene.udp(member);
