@@ -233,7 +233,7 @@ Recover(m) ==
        LET copies == {copy[o] : o \in heard} \ {None}
            last == Newest(copies)
            epoch == NextEpoch(last.set, m, Max(last.epoch, known[m]))
-           next == Lease(m, epoch, 0, last.set, last.inSync \cap {Id(o) : o \in heard})
+           next == Lease(m, epoch, 0, last.set, {Id(m)})
        IN /\ m \in heard /\ copies # {}
           /\ IF Mistake = "asks whom its own file names"
              THEN heard = Wish(m) \cup {m} ELSE MustBeHeard(heard) \subseteq heard

@@ -346,11 +346,11 @@ IsBeyondRecovery(last) ==
 (***************************************************************************)
 (* The lease is made anew, from the newest copy that any member has kept,  *)
 (* by a member that this names in sync: each of them holds what was        *)
-(* acknowledged, and stays in sync. If one of them still leads, it alone   *)
-(* does so: else it could be shown an old lease, and go on. Everybody must *)
-(* have been heard.                                                        *)
+(* acknowledged. If one of them still leads, it alone does so: else it     *)
+(* could be shown an old lease, and go on. Everybody must have been heard. *)
 (* If somebody knows of a higher epoch than that copy's, a newer lease has *)
-(* been lost: an operator decides.                                         *)
+(* been lost: an operator decides. It names its maker alone in sync: it is *)
+(* bound to no version, so it may arrive when others lack something.       *)
 (***************************************************************************)
 Recover(m) ==
   /\ view[m] = "none" /\ pending[m] = None
@@ -358,14 +358,15 @@ Recover(m) ==
   /\ LET said == Heard(m)
          copies == {said[o].copy : o \in Members} \ {None}
          last == CHOOSE c \in copies : \A d \in copies : ~IsOlder(c, d)
+         inSync == IF Mistake = "recovery with all in sync"
+                   THEN last.inSync \cap {said[o].id : o \in Members} ELSE {Id(m)}
      IN /\ copies # {}
         /\ \A o \in Members : ~said[o].contending
         /\ Mistake = "recovery below a known epoch" \/ \A o \in Members : said[o].known <= last.epoch
         /\ Id(m) \in last.inSync /\ IsReady(m)
         /\ \/ Mistake = "recovery beside a leader"
            \/ \A o \in Members \ {m} : said[o].id \in last.inSync => ~said[o].leading
-        /\ Propose(m, None, Lease(m, NextEpoch(m, Max(last.epoch, known[m])), 0,
-                                  last.inSync \cap {said[o].id : o \in Members}, 0), "take")
+        /\ Propose(m, None, Lease(m, NextEpoch(m, Max(last.epoch, known[m])), 0, inSync, 0), "take")
         /\ blind' = (blind \/ IsBeyondRecovery(last))
   /\ UNCHANGED <<disk, view, leads, doubtful, joining, leaving, claims, confirmed, acked, left, newest>>
 

@@ -194,6 +194,8 @@ final class LeaderTurn {
     if (own.isPresent()) {
       t.say("it writes its own state of the lease over the older one");
       t.write(Purpose.KEEP, own.get());
+    } else if (t.s.shuttingDown && t.s.outdated.isEmpty()) {
+      stop(t, "there is no lease, and one that it made would name nobody else in sync");
     } else {
       FollowerTurn.recover(t);
     }
@@ -227,9 +229,7 @@ final class LeaderTurn {
       if (target.isPresent()) {
         drain(t, target.get(), "it is shutting down");
       } else {
-        t.say("it shuts down as the leader: no other member is in sync and ready");
-        t.become(new Role.Stopped(), "it is shutting down");
-        t.act(new Action.Stop());
+        stop(t, "no other member is in sync and ready");
       }
       return true;
     }
@@ -242,6 +242,12 @@ final class LeaderTurn {
       return true;
     }
     return false;
+  }
+
+  private static void stop(Turn t, String why) {
+    t.say("it shuts down as the leader: " + why);
+    t.become(new Role.Stopped(), "it is shutting down");
+    t.act(new Action.Stop());
   }
 
   private static void drain(Turn t, String target, String why) {

@@ -21,9 +21,8 @@ import java.util.stream.Collectors;
  * either all are fresh and creating the lease is the election, or the lease is made anew from the
  * newest copy that a member kept: only a member that this copy names as in sync may make it. Each
  * of those holds every acknowledged update, for a leader lets nobody go before those that stay have
- * kept that. So they stay in sync, and can take over if the maker goes at once. If somebody has
- * heard of an epoch later than the newest copy, the in-sync set of that one is not known, and a
- * person has to decide.
+ * kept that. If somebody has heard of an epoch later than the newest copy, the in-sync set of that
+ * one is not known, and a person has to decide.
  *
  * <p>One that still leads makes it itself: it may be shown the old lease once more, and would go
  * on. Else it is the one with the highest serials, which spares full transfers.
@@ -169,7 +168,7 @@ sealed interface Recovery {
           "there is no lease and no data anywhere; " + first.orElse("nobody yet") + " makes it");
     }
     return new Make(
-        lease(s, primaries, Set.of(s.self), 0, 1, now),
+        lease(s, primaries, 0, 1, now),
         "there was never a lease and no member of the primary set has data");
   }
 
@@ -222,9 +221,8 @@ sealed interface Recovery {
               + best.map(c -> c.id().name() + " holds the highest serials and makes it anew")
                   .orElse("no member that was in sync is ready yet"));
     }
-    Set<MemberId> inSync = candidates.stream().map(Claim::id).collect(Collectors.toSet());
     return new Make(
-        lease(s, primaries, inSync, newest.epoch(), newest.revision() + 1, now),
+        lease(s, primaries, newest.epoch(), newest.revision() + 1, now),
         leader.isPresent()
             ? "the lease was gone, and it leads"
             : "the lease was gone; of the members in sync it holds the highest serials");
@@ -249,12 +247,7 @@ sealed interface Recovery {
   }
 
   private static Lease lease(
-      Standing s,
-      PrimarySet primaries,
-      Set<MemberId> inSync,
-      long lastEpoch,
-      long revision,
-      Moment now) {
+      Standing s, PrimarySet primaries, long lastEpoch, long revision, Moment now) {
     long epoch = primaries.nextEpochOf(s.self.name(), Math.max(lastEpoch, s.knownEpoch));
     Duration duration = s.settings.leaseDuration();
     return new Lease(
@@ -263,7 +256,7 @@ sealed interface Recovery {
         revision,
         now.wallClock(),
         duration,
-        inSync,
+        Set.of(s.self),
         primaries.names(),
         Optional.empty());
   }

@@ -215,19 +215,7 @@ class DeletedLeaseTest {
     assertThat(b.proposal().holder()).contains("b");
     assertThat(b.proposal().epoch()).isEqualTo(8);
     assertThat(b.proposal().revision()).isEqualTo(41);
-  }
-
-  /** Or nobody could take over from one that makes it, and goes with its disk. */
-  @Test
-  void whoWasInSyncAndHasItsDiskIsInSyncInTheLeaseThatIsMadeAnew() {
-    Lease last = lease(7).inSync(A, B).build();
-    Play b = says(says(withoutLease(B, last, 100), claim(A, last, 90)), claim(C, last, 80));
-    assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B);
-
-    Lease all = lease(7).build();
-    MemberId empty = new MemberId("c", "another");
-    b = says(says(withoutLease(B, all, 100), claim(A, all, 90)), claim(empty, all, 0));
-    assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B);
+    assertThat(b.proposal().inSync()).containsExactly(B);
   }
 
   /** Each takes itself for the best: what it knows of the others is of an earlier moment. */
@@ -475,7 +463,16 @@ class DeletedLeaseTest {
     assertThat(a.role()).isEqualTo(new Role.Contending(true));
     a.writeApplied();
     assertThat(a.role()).isEqualTo(new Role.Promoting(10));
-    assertThat(a.waitsFor()).containsExactlyInAnyOrder(B, C);
+    assertThat(a.lease().inSync()).containsExactly(A);
+  }
+
+  /** It would name itself alone in sync, and may come back without its disk. */
+  @Test
+  void aLeaderThatShutsDownLeavesTheLeaseToBeMadeByThoseThatStay() {
+    Play a = Play.leader(A, A, B, C).on(healthy(100));
+    Lease last = a.lease();
+    says(a.seesNoLease(), claim(B, last, 100)).on(new Event.ShutdownRequested());
+    assertThat(a.role()).isEqualTo(new Role.Stopped());
   }
 
   @Test

@@ -51,6 +51,7 @@ class ModelTest {
     "recovers-below-known-epoch, AckedSafe",
     "recovers-beside-a-leader, AckedSafe",
     "recovers-by-its-own-file, MayLeadHoldsAll",
+    "recovers-with-all-in-sync, AckedSafe",
     "recovers-without-newcomers, MayLeadHoldsAll",
     "removes-at-once, ZonesKeepTheirUpdates",
     "writes-by-an-uncommitted-catalog, ZonesKeepTheirUpdates",
