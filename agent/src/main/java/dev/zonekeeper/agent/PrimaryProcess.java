@@ -213,6 +213,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             replies,
             named::answered,
             growth::isFull,
+            growth::isMemoryTight,
             wakefulness::hasJustWoken,
             gatewaySettings(parts.timing()),
             counters,

@@ -89,6 +89,7 @@ public final class Gateway {
   private final Retransmissions retransmissions;
   private final Replies replies;
   private final Predicate<Name> isFull;
+  private final OldVersions oldVersions;
   private final BooleanSupplier hasJustWoken;
   private final GatewayCounters counters;
   private final LongSupplier nanoTime;
@@ -101,6 +102,7 @@ public final class Gateway {
    * @param forQueries connections to the same named, for queries and transfers
    * @param zones the zones of the cluster, as they are when it is asked
    * @param isFull whether a zone may take no more records now
+   * @param isMemoryTight whether named is near to having so much memory that zones are full
    * @param hasJustWoken whether updates that come in now may have waited for long
    * @param nanoTime a clock that never goes back, in nanoseconds, like {@link System#nanoTime}
    */
@@ -113,6 +115,7 @@ public final class Gateway {
       Replies replies,
       Supplier<Set<Name>> zones,
       Predicate<Name> isFull,
+      BooleanSupplier isMemoryTight,
       BooleanSupplier hasJustWoken,
       GatewaySettings settings,
       GatewayCounters counters,
@@ -125,8 +128,10 @@ public final class Gateway {
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
+    this.oldVersions = new OldVersions(isMemoryTight, counters.limits());
     this.transfers =
-        new TransferPath(toAsk, commits, forQueries, replies, settings, counters, nanoTime);
+        new TransferPath(
+            toAsk, commits, forQueries, oldVersions, replies, settings, counters, nanoTime);
     this.retransmissions =
         new Retransmissions(settings.remember(), MAX_REMEMBERED, MAX_REMEMBERED_BYTES, nanoTime);
     this.replies = replies;
@@ -305,6 +310,7 @@ public final class Gateway {
             // named says NOERROR to anybody who deletes what is not there.
             boolean isSigned = update.tsigKey().isPresent();
             first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(message) : NONE);
+            oldVersions.changed(update.name(), isSigned ? UpdatedNames.atMost(message) : 0);
           } else if (keyOf(request, update).isPresent()) {
             first.answered(answer, NONE);
           } else {

@@ -10,6 +10,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -28,11 +29,12 @@ final class TransferPath {
   private static final int PART_OF_ONE = 10;
 
   /** For so long a client may have others wait for its place while it does not read. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final LeaderRoute route;
   private final Commits commits;
   private final DnsPool named;
+  private final OldVersions oldVersions;
   private final Replies replies;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
@@ -48,6 +50,7 @@ final class TransferPath {
       LeaderRoute route,
       Commits commits,
       DnsPool named,
+      OldVersions oldVersions,
       Replies replies,
       GatewaySettings settings,
       GatewayCounters counters,
@@ -55,6 +58,7 @@ final class TransferPath {
     this.route = route;
     this.commits = commits;
     this.named = named;
+    this.oldVersions = oldVersions;
     this.replies = replies;
     this.settings = settings;
     this.counters = counters;
@@ -86,13 +90,18 @@ final class TransferPath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             try (var place = room.enter(key, message.length)) {
-              return relay(
-                  named,
+              Relay relay =
                   new Relay(
                       message,
                       exchange,
                       serial -> commits.awaitCommitted(query.name(), serial),
-                      () -> mustEnd(place, key)));
+                      () -> mustEnd(place, key));
+              if (origin == Origin.MEMBER) {
+                return relay(named, relay);
+              }
+              try (var _ = oldVersions.hold(query.name(), key, relay)) {
+                return relay(named, relay);
+              }
             } catch (Admission.QueueFullException e) {
               return turnedAway(e);
             } catch (NotCommittedException e) {
@@ -168,7 +177,7 @@ final class TransferPath {
   }
 
   /** What passes the messages of one transfer on. */
-  private final class Relay implements Predicate<byte[]> {
+  private final class Relay implements Predicate<byte[]>, OldVersions.Transfer {
     private final byte[] message;
     private final Exchange exchange;
     private final Gate gate;
@@ -176,6 +185,7 @@ final class TransferPath {
     private final TransferProgress progress;
     private boolean begun;
     private long waited;
+    private OptionalLong waitsSince = OptionalLong.empty();
     private Answer answer = new Answer.Sent();
     private Exception stopped;
 
@@ -222,13 +232,29 @@ final class TransferPath {
 
     private boolean pass(byte[] part) throws IOException {
       boolean more = progress.take(part);
-      long begun = nanoTime.getAsLong();
+      waits(true);
       exchange.part(part);
-      waited += nanoTime.getAsLong() - begun;
-      if (more && waited >= PATIENCE.toNanos() && mustEnd.getAsBoolean()) {
+      waits(false);
+      if (more && waited().compareTo(PATIENCE) >= 0 && mustEnd.getAsBoolean()) {
         throw new IOException("its client reads slowly, and others wait");
       }
       return more;
+    }
+
+    private synchronized void waits(boolean does) {
+      waited = waited().toNanos();
+      waitsSince = does ? OptionalLong.of(nanoTime.getAsLong()) : OptionalLong.empty();
+    }
+
+    @Override
+    public synchronized Duration waited() {
+      long now = waitsSince.isPresent() ? nanoTime.getAsLong() - waitsSince.getAsLong() : 0;
+      return Duration.ofNanos(waited + now);
+    }
+
+    @Override
+    public void end() {
+      exchange.abort();
     }
   }
 }

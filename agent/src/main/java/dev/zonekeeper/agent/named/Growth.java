@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,9 +30,14 @@ public final class Growth {
   /** A look at thousands of zones must not be all that the machine does. */
   private static final int REST = 100;
 
+  /** The part of the memory above which named's zones are full, and from which that is near. */
+  private static final double FULL = 1 / 2.0;
+
+  private static final double TIGHT = 3 / 8.0;
+
   private final ZoneFiles files;
   private final Supplier<Set<Name>> zones;
-  private final BooleanSupplier isMemoryShort;
+  private final DoubleSupplier memoryTaken;
   private final LongSupplier diskLeft;
   private volatile Set<Name> full = Set.of();
 
@@ -40,16 +45,17 @@ public final class Growth {
    * Makes it.
    *
    * @param zones those that there are
+   * @param memoryTaken the part of all that named has, 0 to 1
    * @param diskLeft in bytes
    */
   Growth(
       ZoneFiles files,
       Supplier<Set<Name>> zones,
-      BooleanSupplier isMemoryShort,
+      DoubleSupplier memoryTaken,
       LongSupplier diskLeft) {
     this.files = files;
     this.zones = zones;
-    this.isMemoryShort = isMemoryShort;
+    this.memoryTaken = memoryTaken;
     this.diskLeft = diskLeft;
   }
 
@@ -60,12 +66,17 @@ public final class Growth {
    */
   public static Growth of(
       NameServer server, ZoneFiles files, Path data, Supplier<Set<Name>> zones) {
-    return new Growth(files, zones, () -> hasHalfOfTheMemory(server.pid()), () -> left(data));
+    return new Growth(files, zones, () -> memoryTaken(server.pid()), () -> left(data));
   }
 
   /** Whether the zone may take no more records now. */
   public boolean isFull(Name zone) {
     return full.contains(zone);
+  }
+
+  /** Whether named is near to having so much memory that zones are full. */
+  public boolean isMemoryTight() {
+    return memoryTaken.getAsDouble() > TIGHT;
   }
 
   /** Looks until interrupted. */
@@ -83,17 +94,18 @@ public final class Growth {
     zones.get().forEach(zone -> sizes.put(zone, files.size(Set.of(zone))));
     long largest = sizes.values().stream().mapToLong(size -> size).max().orElse(0);
     full =
-        isMemoryShort.getAsBoolean() || largest > diskLeft.getAsLong()
+        memoryTaken.getAsDouble() > FULL || largest > diskLeft.getAsLong()
             ? sizes.keySet().stream()
                 .filter(zone -> sizes.get(zone) >= largest / 2)
                 .collect(Collectors.toUnmodifiableSet())
             : Set.of();
   }
 
-  private static boolean hasHalfOfTheMemory(OptionalLong pid) {
+  private static double memoryTaken(OptionalLong pid) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
-        && pid.isPresent()
-        && resident(pid.getAsLong()) > machine.getTotalMemorySize() / 2; // or the container's limit
+            && pid.isPresent()
+        ? (double) resident(pid.getAsLong()) / machine.getTotalMemorySize() // or the container's
+        : 0;
   }
 
   /** Bytes; 0 where the system does not say it as Linux does. */

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -331,6 +332,42 @@ class GatewayTransferTest {
     for (int i = 0; i < 3002; i++) {
       other.receive();
     }
+  }
+
+  @Test
+  void aSlowTransferOfAZoneThatChangesMuchIsEndedWhenMemoryGetsTight() throws Exception {
+    Member leader = scene.leader(patient());
+    Semaphore parts = new Semaphore(1);
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getHeader().getOpcode() == Opcode.UPDATE) {
+        exchange.answer(Wire.noError(message));
+        return;
+      }
+      exchange.part(answer(message, soa(5), address("a")));
+      for (int part = 0; part < 10; part++) {
+        parts.acquire();
+        exchange.part(answer(message, address("b")));
+      }
+    });
+    leader.takesItsTime(Duration.ofSeconds(1));
+    Client slow = scene.tcp(leader);
+    slow.send(signed(query(1, ZONE, Type.AXFR)));
+    slow.receive();
+    slow.receive();
+    Client writer = scene.tcp(leader);
+    Message large = Wire.update(2);
+    for (int i = 0; i < 500; i++) {
+      large.addRecord(address("more" + i), Section.UPDATE);
+    }
+
+    writer.ask(signed(large));
+    parts.release();
+    slow.receive();
+    leader.isMemoryTight.set(true);
+    writer.ask(signed(Wire.update(3)));
+
+    assertThat(leader.heldBack()).containsExactly("old_versions: key " + Scene.KEY.name());
+    assertThatThrownBy(slow::receive).hasMessage("closed by the server");
   }
 
   @Test

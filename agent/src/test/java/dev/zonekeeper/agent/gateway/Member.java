@@ -35,6 +35,7 @@ final class Member implements AutoCloseable {
 
   private final Map<String, DnsPool> others = new ConcurrentHashMap<>();
   private final List<DnsPool> pools = new ArrayList<>();
+  final AtomicBoolean isMemoryTight = new AtomicBoolean();
   final AtomicBoolean hasJustWoken = new AtomicBoolean();
   private final GatewayCounters counters = new GatewayCounters(meters);
   private volatile long stride;
@@ -51,6 +52,7 @@ final class Member implements AutoCloseable {
             new Replies(keys),
             () -> Set.of(Wire.ZONE),
             full::contains,
+            isMemoryTight::get,
             hasJustWoken::get,
             settings,
             counters,

@@ -18,7 +18,7 @@ class GrowthTest {
   private static final Name SMALL = Name.fromConstantString("small.example.");
 
   @TempDir Path folder;
-  private boolean isMemoryShort;
+  private double memoryTaken;
   private long diskLeft = 1_000_000;
   private Growth growth;
 
@@ -29,7 +29,7 @@ class GrowthTest {
     Files.write(files.file(LARGE), new byte[600]);
     Files.write(files.journal(LARGE), new byte[400]);
     Files.write(files.file(SMALL), new byte[100]);
-    growth = new Growth(files, () -> Set.of(LARGE, SMALL), () -> isMemoryShort, () -> diskLeft);
+    growth = new Growth(files, () -> Set.of(LARGE, SMALL), () -> memoryTaken, () -> diskLeft);
   }
 
   @Test
@@ -39,14 +39,22 @@ class GrowthTest {
 
   @Test
   void theLargestMayNotWhenNamedHasTakenMuchOfTheMemory() {
-    isMemoryShort = true;
+    memoryTaken = 0.51;
     assertThat(mayGrow()).containsExactly(SMALL);
-    isMemoryShort = false;
+    memoryTaken = 0.49;
     assertThat(mayGrow()).contains(LARGE);
   }
 
   @Test
-  void norWhenTheDiskHasLessLeftThanItHasTaken() {
+  void memoryIsTightWellBeforeThat() {
+    memoryTaken = 0.37;
+    assertThat(growth.isMemoryTight()).isFalse();
+    memoryTaken = 0.38;
+    assertThat(growth.isMemoryTight()).isTrue();
+  }
+
+  @Test
+  void theLargestMayNotWhenTheDiskHasLessLeftThanItHasTaken() {
     diskLeft = 999;
     assertThat(mayGrow()).containsExactly(SMALL);
   }
