@@ -27,8 +27,7 @@ final class AskedZones {
   /** Zones that this member has seen a file lack, for as long as they may be marked as kept. */
   private final Set<Name> lacked = new HashSet<>();
 
-  private int revision;
-  private int highestRevision;
+  private final Revisions revisions = new Revisions();
 
   /**
    * What the file of now does to the zones.
@@ -67,13 +66,11 @@ final class AskedZones {
   synchronized Verdict judge(Catalog now) {
     Wish wish = current.get();
     Set<Name> mine = asked.stream().map(Asked::zone).collect(Collectors.toSet());
-    if (wish.saysNothing() || wish.file().revision() < revision) {
+    if (revisions.isBroughtBack(wish.file().revision()) || wish.saysNothing()) {
       kept.addAll(
           names(now, zone -> mine.contains(zone.zone()) && !wish.zones().containsKey(zone.zone())));
     }
     kept.addAll(lackedByMistake.get());
-    revision = wish.file().revision();
-    highestRevision = Math.max(highestRevision, revision);
     // Another zone of its name is not one that was kept, named again.
     Set<Name> marked = now.kept().keySet();
     Set<Name> stay =
@@ -105,7 +102,7 @@ final class AskedZones {
                     && !gone.contains(zone.zone())
                     && (wish.zones().containsKey(zone.zone())
                         ? !zone.isStatic()
-                        : highestRevision == 0)));
+                        : revisions.highest() == 0)));
     return new Verdict(wish, gone, stay, marks(now, wish, stay));
   }
 
@@ -119,9 +116,9 @@ final class AskedZones {
         .removeIf(mark ->
             !stay.contains(mark.getKey())
                 && (mark.getValue() == 0
-                    || revision > mark.getValue()
+                    || wish.file().revision() > mark.getValue()
                     || lacked.contains(mark.getKey())));
-    stay.forEach(zone -> marks.putIfAbsent(zone, highestRevision));
+    stay.forEach(zone -> marks.putIfAbsent(zone, revisions.highest()));
     return marks;
   }
 

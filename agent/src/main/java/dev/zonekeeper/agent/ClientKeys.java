@@ -38,7 +38,7 @@ final class ClientKeys {
   private final Predicate<String> algorithms;
   private volatile Catalog served = Catalog.EMPTY;
   private final Set<Name> rolledBack = new HashSet<>();
-  private int revision;
+  private final Revisions revisions = new Revisions();
   private ClusterFile readFrom;
   private ClusterKeys readBeside;
   private Map<Name, TsigKey> keys = Map.of();
@@ -108,10 +108,9 @@ final class ClientKeys {
         Optional.ofNullable(keys.get(key.name())).ifPresent(last -> next.put(key.name(), last));
       }
     }
-    if (now.revision() < revision) {
+    if (revisions.isBroughtBack(now.revision())) {
       rolledBack.addAll(keys.keySet());
     }
-    revision = now.revision();
     now.keys().forEach(key -> rolledBack.remove(key.name()));
     for (ZoneSpec zone : served.specs()) {
       if (now.zone(zone.zone()).isEmpty()) {

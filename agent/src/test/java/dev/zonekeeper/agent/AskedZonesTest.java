@@ -126,7 +126,19 @@ final class AskedZonesTest {
   }
 
   @Test
-  void and_so_does_one_that_a_rollback_has_brought_back() {
+  void a_rollback_of_a_rollback_takes_no_zone_away() {
+    after("abcde", 3, FIVE);
+    after("abcd", 2, FIVE);
+    after("abcd", 5, keeping("e", 3));
+    after("abcde", 3, keeping("e", 3));
+
+    assertThat(after("abcd", 5, FIVE).gone()).isEmpty();
+    after("abcde", 8, keeping("e", 5));
+    assertThat(after("abcd", 9, FIVE).gone()).isEqualTo(zones("e"));
+  }
+
+  @Test
+  void a_mark_goes_with_a_file_that_a_rollback_has_brought_back() {
     Catalog now = FIVE.keeping(after("a", 3, FIVE).marks());
     assertThat(now).isEqualTo(keeping("bcde", 3));
 

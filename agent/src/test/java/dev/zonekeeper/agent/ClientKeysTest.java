@@ -113,10 +113,20 @@ class ClientKeysTest {
 
   /** As after a rollback, which takes no zone away: its clients go on, too. */
   @ParameterizedTest
-  @CsvSource({"1, true", "2, false", "3, false"})
-  void whoMayChangeAZoneThatStaysKeepsItsKeyByARollbackAlone(int next, boolean keeps)
+  @CsvSource({
+    "1, 1, true",
+    "1, 2, false",
+    "1, 3, false",
+    "4, 3, true",
+    "4, 4, true",
+    "4, 5, false"
+  })
+  void whoMayChangeAZoneThatStaysKeepsItsKeyByARollbackAlone(int first, int next, boolean keeps)
       throws Exception {
     TsigKey alice = written("alice", "alice");
+    revision = first;
+    names("alice");
+    keys.all();
     revision = 2;
     names("alice");
     assertThat(keys.all()).containsExactly(alice);
