@@ -103,7 +103,7 @@ clusterKey:
   # refused.
   names: []
 
-# Milliseconds, and a number of heartbeats; see docs/reference.md. Not set: what the program has.
+# Milliseconds, and a number of heartbeats; see docs/reference.md. Not set: what the program has. A change restarts the pods.
 timing: {}
 #  leaseMillis: 5000
 #  renewMillis: 1000

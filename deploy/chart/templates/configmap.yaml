@@ -22,7 +22,7 @@
 {{- with .Values.secondaries.options }}
 {{- $_ := set $file "options" . }}
 {{- end }}
-# What the cluster shall be. Members follow it while they run, so no pod is restarted by a change.
+# What the cluster shall be. Members follow it while they run, so no pod is restarted by a change; but for the timing.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,9 @@
 {{- $cluster := include "zonekeeper.cluster" . }}
+{{- $annotations := deepCopy (default dict .Values.podAnnotations) }}
+{{- /* Members read it when they start, so another one must replace them. */}}
+{{- range $name, $value := .Values.timing }}
+{{- $_ := set $annotations (printf "timing.zonekeeper.dev/%s" $name) (toString (int $value)) }}
+{{- end }}
 {{- range $kind := list "primary" "secondary" }}
 {{- $set := ternary $.Values.primaries $.Values.secondaries (eq $kind "primary") }}
 ---
@@ -31,7 +36,7 @@ spec:
       labels:
         {{- include "zonekeeper.selector" $ | nindent 8 }}
         zonekeeper.dev/kind: {{ $kind }}
-      {{- with $.Values.podAnnotations }}
+      {{- with $annotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}

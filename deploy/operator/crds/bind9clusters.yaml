@@ -778,7 +778,7 @@ spec:
                     type: string
                 type: object
               timing:
-                description: "When members take each other for gone, in milliseconds."
+                description: "When members take each other for gone, in milliseconds. A change replaces the pods."
                 properties:
                   heartbeatMillis:
                     maximum: 3600000

@@ -119,11 +119,14 @@ final class ChartObjectsTest {
   }
 
   @Test
-  void timing_is_passed_on_as_numbers() throws IOException {
+  void timing_is_passed_on_as_numbers_and_replaces_the_pods() throws IOException {
     try (ChartRelease slow =
         ChartRelease.with("timing: {leaseMillis: 3600000, renewMillis: 2000}")) {
       assertThat(clusterFile(slow).path("timing"))
           .isEqualTo(ChartRelease.yaml("{leaseMillis: 3600000, renewMillis: 2000}"));
+      JsonNode pod = slow.get("StatefulSet", "demo-primary").at("/spec/template/metadata");
+      assertThat(pod.path("annotations").path("timing.zonekeeper.dev/leaseMillis").textValue())
+          .isEqualTo("3600000");
     }
   }
 

@@ -94,7 +94,8 @@ final class Configuration {
     }
   }
 
-  private static JsonNode timing(Timing timing) {
+  /** Those of its fields that are set. */
+  static JsonNode timing(Timing timing) {
     ObjectNode fields = JSON.valueToTree(timing);
     fields.properties().removeIf(field -> field.getValue().isNull());
     return fields;

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** The StatefulSet of one kind of members. What all have in common is in {@code members.yaml}. */
 final class Members {
@@ -65,7 +66,7 @@ final class Members {
         .editTemplate()
         .withNewMetadata()
         .withLabels(plan.selector(kind))
-        .withAnnotations(ClusterPlan.orElse(pods.annotations(), FOR_PROMETHEUS))
+        .withAnnotations(annotations())
         .endMetadata()
         .withNewSpecLike(scheduling.on(pod))
         .withServiceAccountName(ClusterPlan.orElse(pods.serviceAccountName(), plan.name()))
@@ -87,6 +88,16 @@ final class Members {
         .endTemplate()
         .endSpec()
         .build();
+  }
+
+  /** Members read the timing when they start, so another one must replace them. */
+  private Map<String, String> annotations() {
+    Map<String, String> all = new TreeMap<>(ClusterPlan.orElse(pods.annotations(), FOR_PROMETHEUS));
+    if (plan.spec().timing() != null) {
+      Configuration.timing(plan.spec().timing())
+          .forEachEntry((name, value) -> all.put("timing.zonekeeper.dev/" + name, value.asText()));
+    }
+    return all;
   }
 
   private static StatefulSet common() {

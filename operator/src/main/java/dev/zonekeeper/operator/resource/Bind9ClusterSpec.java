@@ -37,7 +37,8 @@ public record Bind9ClusterSpec(
             "What zones say of their name servers that do not say it themselves. Not set: the cluster's own Services, by names that only pods find.")
         List<DnsZoneSpec.NameServer> nameServers,
     @JsonPropertyDescription("Not set: the operator's own image.") Image image,
-    @JsonPropertyDescription("When members take each other for gone, in milliseconds.")
+    @JsonPropertyDescription(
+            "When members take each other for gone, in milliseconds. A change replaces the pods.")
         Timing timing,
     @JsonPropertyDescription("What all pods have.") Pods pods,
     @JsonPropertyDescription("Who may reach the pods.") Access access) {
