@@ -70,13 +70,13 @@ final class Admission implements Crowd {
   }
 
   /**
-   * Waits for a slot that takes the places of several.
+   * Waits for a slot that takes the places of several; not for one that takes none.
    *
    * @param atMost how long to wait
    */
   Slot enter(int places, int bytes, Duration atMost)
       throws QueueFullException, InterruptedException {
-    if (waiting.get() == 0 && slots.tryAcquire(places)) {
+    if (places == 0 || (waiting.get() == 0 && slots.tryAcquire(places))) {
       return new Slot(places);
     }
     try {

@@ -26,6 +26,9 @@ final class UpdatePath {
   private final Shares<Optional<Name>> ofKeys;
   private final Shares<Name> places;
 
+  /** Several keys together can take all places, and keep them for as long as their zones stand. */
+  private final Allowances<Writer> inAnyCase;
+
   /** Metrics do not keep alive what they watch. */
   private final Crowd crowd;
 
@@ -50,7 +53,8 @@ final class UpdatePath {
     this.ofWriters = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofKeys = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
-    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, places));
+    this.inAnyCase = new Allowances<>(most / 6);
+    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
     counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
@@ -94,12 +98,14 @@ final class UpdatePath {
       commits.awaitMembers(zone);
       try (var ofWriter = ofWriters.enter(writer, 1, octets, settings.namedTimeout());
           var ofKey = ofKeys.enter(writer.key(), 1, octets, settings.namedTimeout());
-          var place = places.enter(zone, 1, octets, settings.namedTimeout())) {
+          var own = inAnyCase.take(writer);
+          var place = places.enter(zone, own.isHeld() ? 0 : 1, octets, settings.namedTimeout())) {
         Updates.Progress progress =
             (station, nanoTime) -> {
               if (station == Updates.Station.NAMED) {
                 judged.run();
                 place.leave();
+                own.leave();
                 ofKey.leave();
                 ofWriter.leave();
               }

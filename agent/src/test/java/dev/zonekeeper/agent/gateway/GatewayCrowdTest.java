@@ -161,6 +161,21 @@ class GatewayCrowdTest {
                 .isEqualTo(messages - seated));
   }
 
+  @Test
+  void severalKeysThatHoldAllPlacesDoNotHoldUpAnother() throws Exception {
+    Member leader = answeringOnlyNumberZero(6);
+    Client crowd = scene.udp(leader);
+    for (int id = 1; id <= 12; id++) {
+      crowd.send(signed(id, id <= 6 ? "one." : "two."));
+    }
+    await().until(() -> leader.named.working() + leader.queued("update") == 12);
+
+    byte[] answer = scene.udp(leader).ask(Scene.signed(Wire.update(0)));
+
+    assertThat(Wire.rcode(answer)).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.queued("update")).isPositive();
+  }
+
   private Member answeringOnlyNumberZero(int placesOfAKey) throws IOException {
     Member leader = scene.leader(patient().withBounds(placesOfAKey, 2 * CLIENTS));
     leader.named.does((message, exchange) -> {
