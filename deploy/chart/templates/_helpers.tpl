@@ -37,6 +37,21 @@ kustomize.toolkit.fluxcd.io/prune: disabled
 {{ .Values.serviceAccount.existing | default (include "zonekeeper.cluster" .) }}
 {{- end }}
 
+{{/* Not empty if members take it: they would do without the whole cluster file. The schema has seen to the form. */}}
+{{- define "zonekeeper.isAddressAndPort" -}}
+{{- $port := splitList ":" . | last | atoi -}}
+{{- $host := regexReplaceAll ":[0-9]+$" . "" | lower -}}
+{{- $octet := "(25[0-5]|2[0-4][0-9]|[01]?[0-9]?[0-9])" -}}
+{{- $isV4 := regexMatch (printf "^%s(\\.%s){3}$" $octet $octet) $host -}}
+{{- $v6 := regexReplaceAll (printf ":%s(\\.%s){3}$" $octet $octet) (trimAll "[]" $host) ":0:0" -}}
+{{- $count := splitList ":" $v6 | compact | len -}}
+{{- $groups := "[0-9a-f]{1,4}(:[0-9a-f]{1,4})*" -}}
+{{- $isWhole := and (eq $count 8) (regexMatch (printf "^%s$" $groups) $v6) -}}
+{{- $isShort := and (lt $count 8) (regexMatch (printf "^(%s)?::(%s)?$" $groups $groups) $v6) -}}
+{{- $isMapped := regexMatch "^[0:]+ffff:[^:]*:[^:]*$" $v6 -}}
+{{- if and (ge $port 1) (le $port 65535) (or $isV4 (and (or $isWhole $isShort) (not $isMapped))) -}}yes{{- end -}}
+{{- end }}
+
 {{- define "zonekeeper.keysSecret" -}}
 {{ .Values.keys.existingSecret | default (printf "%s-keys" (include "zonekeeper.cluster" .)) }}
 {{- end }}
@@ -118,6 +133,11 @@ key "{{ .name }}" {
 {{- end -}}
 {{- $_ := set $seeds $seed true -}}
 {{- $zone := . -}}
+{{- range .notify -}}
+{{- if not (include "zonekeeper.isAddressAndPort" .) -}}
+{{- fail (printf "zones: notify of %s: expected an address and a port, such as 192.0.2.53:53 or [2001:db8::53]:53, found %s" $zone.name .) -}}
+{{- end -}}
+{{- end -}}
 {{- range $.Values.nameServers -}}
 {{- if and (not $zone.seed) (not .addresses) (include "zonekeeper.isWithin" (dict "name" .name "zone" $zone.name)) -}}
 {{- fail (printf "nameServers: %s is in zone %s and has no addresses, so nobody would find it" .name $zone.name) -}}
@@ -132,6 +152,9 @@ key "{{ .name }}" {
 {{- range $key := .Values.keys.clients -}}
 {{- if hasKey $keys $key.name -}}
 {{- fail (printf "keys.clients: %s is there twice" $key.name) -}}
+{{- end -}}
+{{- if regexMatch "\\.\\.|[^.]{64}" $key.name -}}
+{{- fail (printf "keys.clients: expected a domain name, with 1 to 63 characters between its dots, found %s" $key.name) -}}
 {{- end -}}
 {{- $_ := set $keys $key.name true -}}
 {{- range $key.grants -}}
