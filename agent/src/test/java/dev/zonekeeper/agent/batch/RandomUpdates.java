@@ -129,7 +129,9 @@ public final class RandomUpdates {
     update.getHeader().setOpcode(Opcode.UPDATE);
     Name zone = isOdd(0.1) ? IN_CAPITALS : ZONE;
     update.addRecord(Record.newRecord(zone, Type.SOA, DClass.IN), Section.ZONE);
-    if (random.nextInt(3) > 0) {
+    // Without any rights it is REFUSED what would need a look at the zone, whatever named says.
+    boolean hasNoRights = KEYS.containsKey(key) && KEYS.get(key).isEmpty();
+    if (random.nextInt(3) > 0 || hasNoRights) {
       claim(newName(), update);
     } else {
       if (isOdd(1) || random.nextInt(4) == 0) {
