@@ -1,6 +1,7 @@
 package dev.zonekeeper.cli;
 
 import dev.zonekeeper.control.OperationFailed;
+import dev.zonekeeper.control.StatusReader;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,11 +22,7 @@ final class ZoneList implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, OperationFailed {
-    where
-        .place()
-        .cluster()
-        .zones()
-        .forEach(zone -> terminal.out().println(zone.name().toString(true)));
+    new StatusReader(where.place()).read().zoneNames().forEach(terminal.out()::println);
     return 0;
   }
 }

@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.status.ClusterFileStatus;
 import dev.zonekeeper.cluster.status.MemberStatus;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The whole cluster at one moment.
@@ -121,6 +123,16 @@ public record ClusterStatus(
                 zone,
                 highest(asked, MemberStatus::serials, zone),
                 highest(asked, MemberStatus::committed, zone)))
+        .toList();
+  }
+
+  /** The names of those, and then of zones that the leader serves though the file lacks them. */
+  public List<String> zoneNames() {
+    return Stream.concat(
+            zones().stream().map(ZoneStatus::name),
+            leading().stream().flatMap(leader -> leader.serials().keySet().stream()).sorted())
+        .filter(zone -> !zone.equals(ZoneSpec.CATALOG.toString(true)))
+        .distinct()
         .toList();
   }
 

@@ -303,6 +303,9 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
                           .filter(one -> !one.get("name").asText().matches(zone + "[.]?"))
                           .toList()));
       awaitWords("the cluster keeps 1.");
+      assertThat(cluster.zonekeeper("zone", "list").expect(0).out().lines())
+          .contains(zone)
+          .doesNotContain("catalog.zonekeeper");
       cluster.kill(away, What.AGENT, Signal.CONT);
       cluster.awaitWhole();
       lead(away);
