@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.lease.FileLeaseStore;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
@@ -23,6 +24,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /** Zones that people write into the cluster file, or take out of it, at the worst moment. */
 final class EditedZonesTest extends WithAZoneOfItsOwn {
@@ -55,6 +59,24 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
     Files.write(file, present);
     cluster.awaitWhole();
     assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
+  }
+
+  /**
+   * named lets anybody delete what is not there, and deletes what has come since it looked: the
+   * entry of a new zone.
+   */
+  @Test
+  void a_key_that_may_read_the_catalog_cannot_delete_in_it_even_what_is_not_there()
+      throws Exception {
+    cluster.zonekeeper("key add", "catalog-reader", "--transfer").expect(0);
+    UpdateKey reader = UpdateKey.read(cluster.dir().resolve("keys/catalog-reader.key"));
+    Update deletion = new Update(ZoneSpec.CATALOG);
+    deletion.delete(Name.fromString("soon.zones", ZoneSpec.CATALOG), Type.PTR);
+    byte[] signed = Updates.signed(deletion, reader);
+
+    assertThat(cluster.awaitWhole().primaries())
+        .extracting(member -> Updates.sendOverTcp(member.dnsAddress(), signed))
+        .containsOnly("REFUSED");
   }
 
   /** Nobody checks what people write into the file. */

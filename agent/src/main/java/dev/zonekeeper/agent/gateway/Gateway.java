@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.gateway;
 import dev.zonekeeper.agent.gateway.GatewayCounters.Kind;
 import dev.zonekeeper.agent.gateway.LeaderRoute.Origin;
 import dev.zonekeeper.agent.log.FailureLog;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Peek;
@@ -58,6 +59,12 @@ public final class Gateway {
   private static final ExtendedError SOA_NEEDS_A_KEY =
       new ExtendedError(
           ExtendedError.PROHIBITED, "an update of the SOA record needs a key of the cluster");
+
+  /**
+   * Not left to named: that lets anybody delete what is not there, and then deletes what the leader
+   * has written since it looked.
+   */
+  private static final String CATALOG_IS_OURS = "only the cluster changes its catalog";
 
   /** It cannot get another serial then. */
   private static final String SOA_UNREADABLE =
@@ -211,6 +218,10 @@ public final class Gateway {
 
   private void update(byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
+    if (update.name().equals(ZoneSpec.CATALOG)) {
+      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, CATALOG_IS_OURS);
+      return;
+    }
     if (update.touchesSoa()) {
       Optional<byte[]> refusal = replies.toStranger(message, SOA_NEEDS_A_KEY);
       if (refusal.isPresent()) {
