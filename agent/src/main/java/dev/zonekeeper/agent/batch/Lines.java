@@ -2,11 +2,12 @@ package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.NotSentException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.TreeSet;
 
 /**
  * The updates of a zone that wait: under each key in a line of its own, and the lines take turns.
@@ -15,7 +16,10 @@ import java.util.SequencedSet;
 final class Lines {
 
   private static final class Line {
-    private final SequencedSet<Waiting> waiting = new LinkedHashSet<>();
+    /** The oldest first, and that goes in this turn of the line or the next: nobody starves. */
+    private final SequencedSet<Waiting> waiting =
+        new TreeSet<>(Comparator.comparingLong(Waiting::number));
+
     private boolean oneWentAlone;
   }
 
@@ -25,6 +29,7 @@ final class Lines {
   private final SequencedMap<TsigKey, Line> lines = new LinkedHashMap<>();
 
   private int size;
+  private long arrivals;
 
   Lines(Refusals refusals) {
     this.refusals = refusals;
@@ -35,15 +40,16 @@ final class Lines {
   }
 
   void add(Waiting one) {
+    one.arrivesAs(arrivals++);
     lineOf(one).waiting.add(one);
     size++;
   }
 
   /** Nothing has happened: they come again, at their old place, in smaller company. */
   void again(List<Waiting> company) {
-    for (Waiting one : company.reversed()) {
+    for (Waiting one : company) {
       one.refusedAmong(company.size());
-      lineOf(one).waiting.addFirst(one);
+      lineOf(one).waiting.add(one);
       size++;
     }
   }

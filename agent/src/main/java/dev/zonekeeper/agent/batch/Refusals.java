@@ -3,13 +3,14 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.dns.ClientUpdate;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.xbill.DNS.Name;
 
 /**
- * How likely {@code named} refuses an update, by what came of others lately that had the same key
- * and the same form. One refused update spoils a batch for all the others in it, so a client whose
+ * How likely {@code named} refuses an update, by what came of others lately that had the same key,
+ * zone and form. One refused update spoils a batch for all the others in it, so a client whose
  * updates often fail, such as a DHCP server that first tries whether a name is free, must not be in
- * everybody's.
+ * everybody's. A form that is new is judged by what came of those that were new before it.
  */
 final class Refusals {
   /** How much one more outcome counts beside those before. */
@@ -18,15 +19,22 @@ final class Refusals {
   private static final double FORGOTTEN = 0.005;
   private static final int MOST_KINDS = 10_000;
 
-  private record Kind(Name key, int form) {
+  /**
+   * @param form empty: any that is not known
+   */
+  private record Kind(Name key, Name zone, OptionalInt form) {
     static Kind of(ClientUpdate update) {
-      return new Kind(update.key().name(), update.form());
+      return new Kind(update.key().name(), update.zone(), OptionalInt.of(update.form()));
+    }
+
+    Kind unknown() {
+      return new Kind(key, zone, OptionalInt.empty());
     }
   }
 
-  /** Kinds that are always taken are not in it. */
+  /** Of a key and zone without refusals nothing is in it. The longest unused make room. */
   private final Map<Kind, Double> likelihoods =
-      new LinkedHashMap<>() {
+      new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -37,19 +45,42 @@ final class Refusals {
 
   /** From 0, never, to 1, always. */
   synchronized double likelihood(ClientUpdate update) {
-    return likelihoods.isEmpty() ? 0 : likelihoods.getOrDefault(Kind.of(update), 0.0);
+    if (likelihoods.isEmpty()) {
+      return 0;
+    }
+    Kind kind = Kind.of(update);
+    Double known = likelihoods.get(kind);
+    return known != null ? known : likelihoods.getOrDefault(kind.unknown(), 0.0);
   }
 
   /** named has taken it, alone or with others. */
   synchronized void taken(ClientUpdate update) {
-    if (!likelihoods.isEmpty()) {
-      likelihoods.computeIfPresent(
-          Kind.of(update), (kind, before) -> before < FORGOTTEN ? null : before * (1 - WEIGHT));
+    if (likelihoods.isEmpty()) {
+      return;
+    }
+    Kind kind = Kind.of(update);
+    if (lower(kind) == null && lower(kind.unknown()) != null) {
+      likelihoods.put(kind, 0.0);
     }
   }
 
   /** named has refused it when it came alone. */
   synchronized void refused(ClientUpdate update) {
-    likelihoods.merge(Kind.of(update), WEIGHT, (before, more) -> before + (1 - before) * more);
+    Kind kind = Kind.of(update);
+    if (likelihoods.containsKey(kind)) {
+      raise(kind);
+    } else {
+      likelihoods.put(kind, raise(kind.unknown()));
+    }
+  }
+
+  /** Null if it is not known. */
+  private Double lower(Kind kind) {
+    return likelihoods.computeIfPresent(
+        kind, (_, before) -> before < FORGOTTEN ? 0 : before * (1 - WEIGHT));
+  }
+
+  private double raise(Kind kind) {
+    return likelihoods.merge(kind, WEIGHT, (before, more) -> before + (1 - before) * more);
   }
 }

@@ -21,6 +21,7 @@ final class Waiting {
   private final long since = System.nanoTime();
   private final CompletableFuture<Judge.Verdict> verdict = new CompletableFuture<>();
   private int mostTogether = Integer.MAX_VALUE;
+  private long number;
 
   /**
    * @param timeout how long it may wait for its turn, and again for named's answer
@@ -41,6 +42,15 @@ final class Waiting {
 
   Progress progress() {
     return progress;
+  }
+
+  /** Its place in the order in which those of its queue came. */
+  long number() {
+    return number;
+  }
+
+  void arrivesAs(long number) {
+    this.number = number;
   }
 
   /** Whether it has waited for too long to go to named now. */
