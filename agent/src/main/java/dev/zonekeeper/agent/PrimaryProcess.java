@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.batch.Batches;
+import dev.zonekeeper.agent.batch.Rewrites;
 import dev.zonekeeper.agent.changes.ChangeLog;
 import dev.zonekeeper.agent.commit.CommitDesk;
 import dev.zonekeeper.agent.commit.CommitSettings;
@@ -204,6 +205,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 toNamed(),
                 parts.local(),
                 desk,
+                new Rewrites(
+                    parts.files()::fileSize,
+                    parts.files()::journalSize,
+                    who -> counters.limits().reached(AtLimit.Limit.REWRITES, () -> who),
+                    System::nanoTime),
                 (key, zone) -> named.plan().hasRights(key, zone),
                 clientKeys::ring,
                 Clock.systemUTC(),

@@ -44,6 +44,7 @@ public final class Batches implements Updates {
   private final Strangers strangers;
   private final Commits commits;
   private final Safeguards safeguards;
+  private final Rewrites rewrites;
   private final Judge judge;
   private final Replies replies;
   private final Supplier<KeyRing> keys;
@@ -74,6 +75,7 @@ public final class Batches implements Updates {
       Exchanger strangers,
       NamedZones zones,
       Commits commits,
+      Rewrites rewrites,
       BiPredicate<Name, Name> hasRights,
       Supplier<KeyRing> keys,
       Clock clock,
@@ -81,6 +83,7 @@ public final class Batches implements Updates {
       Consumer<Name> onRefused) {
     this.named = new Doubts(named);
     this.commits = commits;
+    this.rewrites = rewrites;
     this.replies = new Replies(keys, clock);
     this.strangers = new Strangers(strangers, commits, replies);
     this.safeguards = new Safeguards(zones, this.named, hasRights, replies, onRefused);
@@ -90,6 +93,7 @@ public final class Batches implements Updates {
             new SoaUpdates(this::toNamed, zones, clock),
             safeguards,
             refusals,
+            rewrites,
             clock,
             onJudged);
     this.keys = keys;
@@ -106,6 +110,10 @@ public final class Batches implements Updates {
     Optional<ClientUpdate> update = ClientUpdate.of(request, keys.get(), clock);
     if (update.isEmpty()) {
       return ofStranger(request, timeout, progress);
+    }
+    Duration pause = rewrites.pauseBefore(update.get());
+    if (pause.isPositive()) {
+      Thread.sleep(pause);
     }
     Name zone = update.get().zone();
     ZoneQueue queue = enter(zone);

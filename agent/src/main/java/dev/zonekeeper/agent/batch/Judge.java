@@ -36,6 +36,7 @@ final class Judge {
   private final SoaUpdates soaUpdates;
   private final Safeguards safeguards;
   private final Refusals refusals;
+  private final Rewrites rewrites;
   private final Clock clock;
   private final Consumer<List<ClientUpdate>> onJudged;
 
@@ -47,12 +48,14 @@ final class Judge {
       SoaUpdates soaUpdates,
       Safeguards safeguards,
       Refusals refusals,
+      Rewrites rewrites,
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged) {
     this.named = named;
     this.soaUpdates = soaUpdates;
     this.safeguards = safeguards;
     this.refusals = refusals;
+    this.rewrites = rewrites;
     this.clock = clock;
     this.onJudged = onJudged;
   }
@@ -64,7 +67,7 @@ final class Judge {
    */
   Optional<Verdict> of(List<ClientUpdate> updates, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    try {
+    try (var _ = rewrites.meter(updates.getFirst())) {
       return updates.size() == 1
           ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
           : together(updates, timeout);

@@ -31,6 +31,7 @@ public final class AtLimit {
     LARGE_UPDATES("has the most records in large updates under way, and more are turned away"),
     OCTETS("has the most octets of messages under way, and more are turned away"),
     GROWTH("takes much of the memory or the disk, and may take no more"),
+    REWRITES("changes a large zone faster than its file may be written, and has to wait"),
     CHANGES(
         "an update was refused that would take too much of named's time or memory, or leave a zone that it cannot load"),
     TRANSFERS("has the most zone transfers, and more are turned away"),

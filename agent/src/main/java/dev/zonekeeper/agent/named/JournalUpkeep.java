@@ -1,8 +1,6 @@
 package dev.zonekeeper.agent.named;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,8 +31,8 @@ public final class JournalUpkeep {
   /** What some 1000 small updates take, which are replayed within 10 ms. */
   private static final long LEAST_GROWTH = 256 * 1024;
 
-  /** However large the file is: long records take a second for each MiB to be replayed. */
-  private static final long MOST_GROWTH = 4 << 20;
+  /** Octets, however large the file is: long records take a second for each MiB to be replayed. */
+  public static final long MOST_GROWTH = 4 << 20;
 
   /** A look at thousands of zones must not be all that the machine does. */
   private static final int REST = 100;
@@ -98,15 +96,10 @@ public final class JournalUpkeep {
     if (size < saved) {
       sizeWhenSaved.put(zone, size); // BIND has shortened it
     } else if (size - saved >= LEAST_GROWTH
-        && size - saved >= Math.min(fileSize(zone), MOST_GROWTH)) {
+        && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
       server.rndc().sync(zone);
       sizeWhenSaved.put(zone, size);
       LOG.debug("zone {}: written to its file after {} bytes of changes", zone, size - saved);
     }
-  }
-
-  private long fileSize(Name zone) throws IOException {
-    Path file = files.file(zone);
-    return Files.exists(file) ? Files.size(file) : 0;
   }
 }

@@ -247,10 +247,7 @@ public final class ZoneFiles {
 
   /** What named has to read to load the zones, in bytes. */
   public long size(Set<Name> zones) {
-    return zones.stream()
-        .flatMap(zone -> Stream.of(file(zone), journal(zone)))
-        .mapToLong(file -> file.toFile().length())
-        .sum();
+    return zones.stream().mapToLong(zone -> fileSize(zone) + journalSize(zone)).sum();
   }
 
   /** Whether there is a file of the zone, or a journal. */
@@ -259,12 +256,13 @@ public final class ZoneFiles {
   }
 
   /** How long the zone's journal is, in bytes; 0 if there is none. A promotion replays it. */
-  public long journalSize(Name zone) throws IOException {
-    try {
-      return Files.size(journal(zone));
-    } catch (NoSuchFileException e) {
-      return 0;
-    }
+  public long journalSize(Name zone) {
+    return journal(zone).toFile().length();
+  }
+
+  /** How long the zone's file is, in bytes; 0 if there is none. */
+  public long fileSize(Name zone) {
+    return file(zone).toFile().length();
   }
 
   /**

@@ -36,6 +36,23 @@ class BatchesTest extends WithBatches {
   }
 
   @Test
+  void a_key_that_has_had_a_large_file_written_twice_does_not_get_to_named() throws Exception {
+    fileSize = 1L << 30;
+    named =
+        (message, timeout) -> {
+          journalSize.addAndGet(4 << 20);
+          return answer(message, Rcode.NOERROR);
+        };
+    commit(Updates.adding("a"));
+    commit(Updates.adding("b"));
+
+    assertThatThrownBy(() -> commit(Updates.adding("c")))
+        .isInstanceOf(NotCommittedException.class)
+        .hasMessageContaining("large zone");
+    assertThat(sent).hasSize(2);
+  }
+
+  @Test
   void those_that_wait_become_one_and_each_gets_its_own_answer() throws Exception {
     List<byte[]> updates =
         List.of(Updates.adding("first"), Updates.adding("a"), Updates.claiming("b"));

@@ -127,6 +127,7 @@ final class Comparison implements AutoCloseable {
             gate,
             Soa.NONE,
             new FakeCommits(),
+            new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
             (key, zone) -> true,
             () -> RING,
             Clock.systemUTC(),

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -27,6 +28,8 @@ abstract class WithBatches {
 
   final List<byte[]> sent = new CopyOnWriteArrayList<>();
   boolean hasRights = true;
+  long fileSize;
+  final AtomicLong journalSize = new AtomicLong();
   InstantSource time = InstantSource.system();
   Exchanger named = (message, timeout) -> answer(message, Rcode.NOERROR);
   final Gate gate =
@@ -43,6 +46,7 @@ abstract class WithBatches {
           gate,
           soa,
           commits,
+          new Rewrites(_ -> fileSize, _ -> journalSize.get(), _ -> {}, System::nanoTime),
           (key, zone) -> hasRights,
           () -> Updates.RING,
           ((InstantSource) () -> time.instant()).withZone(ZoneOffset.UTC),
