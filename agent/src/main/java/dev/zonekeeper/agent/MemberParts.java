@@ -242,6 +242,10 @@ final class MemberParts implements AutoCloseable {
     return surroundings.forgetsWithin();
   }
 
+  Optional<String> keepsFromLeading() {
+    return surroundings.keepsFromLeading();
+  }
+
   void show(Surroundings.Showing now) {
     surroundings.show(now);
   }

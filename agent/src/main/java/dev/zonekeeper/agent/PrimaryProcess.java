@@ -14,6 +14,7 @@ import dev.zonekeeper.agent.gateway.AtLimit;
 import dev.zonekeeper.agent.gateway.Gateway;
 import dev.zonekeeper.agent.gateway.GatewayCounters;
 import dev.zonekeeper.agent.gateway.GatewaySettings;
+import dev.zonekeeper.agent.gateway.Leadership;
 import dev.zonekeeper.agent.gateway.Wakefulness;
 import dev.zonekeeper.agent.http.StatusServer;
 import dev.zonekeeper.agent.named.BadConfiguration;
@@ -468,6 +469,10 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     }
     if (!named.isHealthy()) {
       return Optional.of("named does not answer");
+    }
+    Optional<String> unfit = parts.keepsFromLeading();
+    if (unfit.isPresent() && !(election.now() instanceof Leadership.Here)) {
+      return unfit; // or a rollout would replace those that can lead
     }
     return member.wishes().areFirstZonesToCome()
         ? Optional.of("the cluster's first zones are being made")

@@ -5,6 +5,7 @@ import dev.zonekeeper.cluster.lease.LeaseStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a member finds around it: on one machine files, on Kubernetes its API. */
 public interface Surroundings extends AutoCloseable {
@@ -24,6 +25,11 @@ public interface Surroundings extends AutoCloseable {
    */
   default boolean isToEnd() {
     return false;
+  }
+
+  /** Why they would not let this member lead, if that is known; returns at once. */
+  default Optional<String> keepsFromLeading() {
+    return Optional.empty();
   }
 
   /** Told what the member is, again and again; returns at once. */

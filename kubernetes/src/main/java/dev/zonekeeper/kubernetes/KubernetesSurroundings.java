@@ -30,6 +30,7 @@ public final class KubernetesSurroundings implements Surroundings {
   private final KubernetesCluster cluster;
   private final KubernetesLeaseStore lease;
   private final RoleOnPods roles;
+  private final RightsToLead rights;
   private final GivingBack givingBack;
   private final Events events;
   private final Events.About ownPod;
@@ -116,6 +117,10 @@ public final class KubernetesSurroundings implements Surroundings {
     // The label of a life before a crash must not outlive the start.
     boolean primary = PodEnvironment.kind(outline, environment.pod()) == ClusterFile.Kind.PRIMARY;
     roles.show(new RoleOnPods.Marks(primary ? "standby" : "secondary", false));
+    this.rights = new RightsToLead(api, environment, environment.leaseName(outline));
+    if (primary) {
+      rights.start();
+    }
   }
 
   /**
@@ -149,6 +154,11 @@ public final class KubernetesSurroundings implements Surroundings {
   @Override
   public Duration forgetsWithin() {
     return environment.stopDelay().orElse(Duration.ZERO);
+  }
+
+  @Override
+  public Optional<String> keepsFromLeading() {
+    return rights.missing();
   }
 
   /** By its address: what is seen may be the pod of that name before. */
@@ -223,6 +233,7 @@ public final class KubernetesSurroundings implements Surroundings {
 
   @Override
   public void close() {
+    rights.close();
     roles.close();
     events.close();
     added.close();

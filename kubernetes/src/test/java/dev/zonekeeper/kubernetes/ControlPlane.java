@@ -2,6 +2,8 @@ package dev.zonekeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -209,6 +211,43 @@ final class ControlPlane implements AutoCloseable {
                     .formatted(NAMESPACE, SERVICE_ACCOUNT),
                 "DELETE",
                 null);
+  }
+
+  /**
+   * Replaces one word of the Role.
+   *
+   * @param path a JSON pointer
+   */
+  void changeTheChartsRole(Api admin, String path, String word) {
+    admin
+        .client()
+        .genericKubernetesResources("rbac.authorization.k8s.io/v1", "Role")
+        .inNamespace(NAMESPACE)
+        .withName(SERVICE_ACCOUNT)
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            "[{\"op\": \"replace\", \"path\": \"%s\", \"value\": \"%s\"}]".formatted(path, word));
+  }
+
+  /** Whether the service account may do that by now: a changed Role counts a moment later. */
+  boolean allows(String verb, String resource, String name) throws IOException {
+    String question =
+        """
+        {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview",
+         "spec": {"resourceAttributes": {"namespace": "%s", "group": "%s",
+                  "verb": "%s", "resource": "%s", "name": "%s"}}}
+        """
+            .formatted(
+                NAMESPACE,
+                resource.equals("leases") ? "coordination.k8s.io" : "",
+                verb,
+                resource,
+                name);
+    try (Api api = Api.of(as(AGENT, port()), START)) {
+      return api.client()
+          .raw("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", "POST", question)
+          .matches("(?s).*\"allowed\": ?true.*");
+    }
   }
 
   private static void post(Api admin, String resource, String file) throws IOException {

@@ -43,6 +43,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a real API server, as a service account with the rights of the chart's Role. */
 @ExtendWith(ControlPlane.Extension.class)
@@ -621,6 +623,27 @@ class KubernetesSurroundingsTest {
         .atMost(SOON)
         .until(() -> peer(surroundings.cluster().current(), OTHER).equals(at("10.0.0.12", 1053)));
     await().atMost(SOON).until(() -> role(SELF).equals(Optional.of("leader")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/rules/1/verbs/0, get leases/demo",
+    "/rules/1/verbs/2, update leases/demo",
+    "/rules/6/verbs/2, patch pods/demo-primary-0"
+  })
+  void aNewPodSaysWhichRightOfALeaderItLacksUntilItHasIt(String verb, String right)
+      throws Exception {
+    String[] words = right.split("[ /]", -1);
+    plane.changeTheChartsRole(admin, verb, "none");
+    open.add(() -> plane.changeTheChartsRole(admin, verb, words[0]));
+    await().atMost(SOON).until(() -> !plane.allows(words[0], words[1], words[2]));
+    KubernetesSurroundings surroundings = surroundings();
+    Optional<String> said = Optional.of("its service account may not " + right);
+    await().atMost(SOON).until(surroundings::keepsFromLeading, said::equals);
+
+    plane.changeTheChartsRole(admin, verb, words[0]);
+
+    await().atMost(SOON).until(() -> surroundings.keepsFromLeading().isEmpty());
   }
 
   @Test
