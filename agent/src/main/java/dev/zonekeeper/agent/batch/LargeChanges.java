@@ -57,7 +57,8 @@ final class LargeChanges {
       return false;
     }
     UpdateExtent transferred = UpdateExtent.of(update.message());
-    return looks.lookAtAll(questions, arrived, transferred::take) && transferred.records() > MOST;
+    return looks.lookAtAll(update, questions, arrived, transferred::take)
+        && transferred.records() > MOST;
   }
 
   /**

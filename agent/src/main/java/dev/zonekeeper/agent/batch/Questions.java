@@ -34,10 +34,6 @@ final class Questions {
     this.cost = (long) count * OF_ONE;
   }
 
-  Name zone() {
-    return zone;
-  }
-
   /** Whether a transfer is the cheaper way. No more are asked then. */
   boolean areTooDear() {
     return cost > CHEAP && cost > zones.octets(zone);

@@ -74,7 +74,7 @@ final class Safeguards {
       Consumer<Name> onRefused) {
     this.zones = zones;
     this.doubts = doubts;
-    this.looks = new ZoneLooks(zones);
+    this.looks = new ZoneLooks(zones, System::nanoTime);
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
     this.hasRights = hasRights;
@@ -103,7 +103,7 @@ final class Safeguards {
       }
       if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
         why = TOO_MANY_TYPES;
-      } else if (givesDsToNameServer(update.zone(), ds, arrived)) {
+      } else if (givesDsToNameServer(update, ds, arrived)) {
         why = DS_AT_NAME_SERVER;
       } else if (largeChanges.isTooLarge(update, arrived)) {
         why = TOO_LARGE;
@@ -157,7 +157,7 @@ final class Safeguards {
           updates.stream().noneMatch(doubts::mayUndo)
               && largeChanges.changeFewTogether(updates)
               && (!ds.isConcerned() || hasRights(first))
-              && !givesDsToNameServer(first.zone(), ds, now)
+              && !givesDsToNameServer(first, ds, now)
               && largeRrsets.admit(updates, now);
       if (may) {
         updates.forEach(looks::count);
@@ -176,7 +176,7 @@ final class Safeguards {
   private boolean hasTooManyTypes(ClientUpdate update, long arrived)
       throws IOException, InterruptedException {
     TypesAtNames types = TypesAtNames.addedBy(update.message());
-    looks.lookAt(update.zone(), types.names(), Type.ANY, arrived, types::take);
+    looks.lookAt(update, types.names(), Type.ANY, arrived, types::take);
     return types.areTooMany();
   }
 
@@ -186,16 +186,17 @@ final class Safeguards {
     return ds;
   }
 
-  private boolean givesDsToNameServer(Name zone, DsAtNameServer ds, long arrived)
+  private boolean givesDsToNameServer(ClientUpdate update, DsAtNameServer ds, long arrived)
       throws IOException, InterruptedException {
     if (!ds.isConcerned()) {
       return false;
     }
+    Name zone = update.zone();
     if (doubts.areOfDsOrNs(zone)) {
       throw new IOException("named may yet apply another change of DS or NS records");
     }
     // By its type: in a zone that is not signed, named leaves DS out of an answer for all types.
-    looks.lookAt(zone, List.copyOf(ds.servers()), Type.DS, arrived, ds::take);
+    looks.lookAt(update, List.copyOf(ds.servers()), Type.DS, arrived, ds::take);
     if (ds.isDsAdded()) {
       zones.at(zone, zone, Type.NS).ifPresent(ds::take);
     }

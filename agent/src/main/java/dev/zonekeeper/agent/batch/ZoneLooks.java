@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
@@ -20,15 +21,18 @@ import org.xbill.DNS.Name;
  */
 final class ZoneLooks {
   /**
-   * So many times as long as it took all of a zone is not looked at again: whoever has such updates
-   * keeps a processor busy with it.
+   * So many times as long as it took all of a zone is not looked at again for the same key: whoever
+   * has such updates keeps a processor busy with it. For another key it is, or one could take all
+   * looks.
    */
   private static final int REST = 3;
 
-  private static final class Look {
-    private long ended;
-    private long restsUntil;
+  private record Asker(Name zone, Name key) {}
 
+  /** By the clock. */
+  private record Rest(long from, long until) {}
+
+  private static final class Look {
     /** In another epoch others may have led, or the zone is another. Empty: the look failed. */
     private Optional<ZoneSerial> serial = Optional.empty();
 
@@ -37,9 +41,12 @@ final class ZoneLooks {
   }
 
   private final NamedZones zones;
+  private final LongSupplier nanoTime;
   private final Map<Name, Look> looks = new ConcurrentHashMap<>();
+  private final Map<Asker, Rest> rests = new ConcurrentHashMap<>();
 
-  ZoneLooks(NamedZones zones) {
+  ZoneLooks(NamedZones zones, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.zones = zones;
   }
 
@@ -49,37 +56,44 @@ final class ZoneLooks {
   }
 
   /**
-   * Hands over what these names have of a type in the zone, and maybe more.
+   * Hands over what these names have of a type in the zone of an update, and maybe more.
    *
    * @throws IOException as {@link #lookAtAll}
    */
-  void lookAt(Name zone, Collection<Name> names, int type, long arrived, Consumer<byte[]> onMessage)
+  void lookAt(
+      ClientUpdate update,
+      Collection<Name> names,
+      int type,
+      long arrived,
+      Consumer<byte[]> onMessage)
       throws IOException, InterruptedException {
-    Questions questions = questions(zone, names.size());
+    Questions questions = questions(update.zone(), names.size());
     if (!questions.allAt(names, type, onMessage)) {
-      lookAtAll(questions, arrived, onMessage);
+      lookAtAll(update, questions, arrived, onMessage);
     }
   }
 
   /**
    * Hands over the messages of a full transfer.
    *
+   * @param update the one that needs it
    * @param inVain those that have not told enough
-   * @param arrived when the update came that needs it, by {@link System#nanoTime}
+   * @param arrived when the update came, by {@link System#nanoTime}
    * @return false: named does not serve the zone, and so has the answer to its updates
-   * @throws IOException also if it is too soon after that for another update
+   * @throws IOException also if it is too soon after that for another update of its key
    */
-  boolean lookAtAll(Questions inVain, long arrived, Consumer<byte[]> onMessage)
+  boolean lookAtAll(ClientUpdate update, Questions inVain, long arrived, Consumer<byte[]> onMessage)
       throws IOException, InterruptedException {
-    Name zone = inVain.zone();
+    Name zone = update.zone();
     Optional<ZoneSerial> serial = serial(zone);
     if (serial.isEmpty()) {
       return false;
     }
-    long begun = System.nanoTime();
-    Look last = looks.get(zone);
-    boolean rests = last != null && last.ended - arrived < 0 && last.restsUntil - begun > 0;
-    if (rests && !inVain.areTooDear()) {
+    long begun = nanoTime.getAsLong();
+    Asker asker = new Asker(zone, update.key().name());
+    rests.values().removeIf(rest -> rest.until() - begun <= 0);
+    Rest rest = rests.get(asker);
+    if (rest != null && rest.from() - arrived < 0 && !inVain.areTooDear()) {
       throw new IOException("all of zone " + zone + " was looked at a moment ago");
     }
     Look look = new Look();
@@ -90,8 +104,8 @@ final class ZoneLooks {
       look.ofAName = fullest.records();
       return true;
     } finally {
-      look.ended = System.nanoTime();
-      look.restsUntil = look.ended + REST * (look.ended - begun);
+      long ended = nanoTime.getAsLong();
+      rests.put(asker, new Rest(ended, ended + REST * (ended - begun)));
       looks.put(zone, look);
     }
   }

@@ -4,24 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.agent.gateway.NotCommittedException;
-import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
-import dev.zonekeeper.dns.KeyRing;
-import dev.zonekeeper.dns.Request;
-import dev.zonekeeper.dns.TsigKey;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.xbill.DNS.Update;
 
 class RewritesTest {
   private static final long MIB = 1 << 20;
 
   private final ClientUpdate greedy = Updates.read(Updates.adding("a"));
-  private final ClientUpdate other = ofAnotherKey();
+  private final ClientUpdate other = Updates.ofAnotherKey();
   private final List<String> held = new ArrayList<>();
 
   /** Written in 16 s; each MiB of journal costs 4 s. */
@@ -113,15 +106,6 @@ class RewritesTest {
     }
 
     assertThat(rewrites.pauseBefore(greedy)).isZero();
-  }
-
-  private static ClientUpdate ofAnotherKey() {
-    TsigKey key = TsigKey.generate("other", new SecureRandom());
-    Update update = new Update(NamedFixture.ZONE);
-    update.setTSIG(key.tsig());
-    return ClientUpdate.of(
-            new Request(update.toWire(65_535)), KeyRing.of(List.of(key)), Clock.systemUTC())
-        .orElseThrow();
   }
 
   private void writes(ClientUpdate update, long octets) {

@@ -90,6 +90,15 @@ final class Updates {
     return signed(new Update(Name.fromConstantString("example.net.")));
   }
 
+  static ClientUpdate ofAnotherKey() {
+    TsigKey key = TsigKey.generate("other", new SecureRandom());
+    Update update = new Update(NamedFixture.ZONE);
+    update.setTSIG(key.tsig());
+    return ClientUpdate.of(
+            new Request(update.toWire(65_535)), KeyRing.of(List.of(key)), Clock.systemUTC())
+        .orElseThrow();
+  }
+
   static byte[] signed(Update update) {
     update.setTSIG(KEY.tsig());
     return update.toWire(65_535);

@@ -1,16 +1,19 @@
 package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.ClientUpdate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ZoneLooksTest {
+  private long now;
   private final Soa zone = new Soa();
-  private final ZoneLooks looks = new ZoneLooks(zone);
+  private final ZoneLooks looks = new ZoneLooks(zone, () -> ++now);
   private final ClientUpdate ofTwoNames = Updates.read(Updates.deleting("a", "b"));
 
   @BeforeEach
@@ -19,7 +22,24 @@ class ZoneLooksTest {
         Stream.concat(
                 Updates.ofTypes("a", 65_001, 7).stream(), Updates.ofTypes("b", 65_001, 2).stream())
             .toList());
-    looks.lookAtAll(looks.questions(ofTwoNames.zone(), 0), System.nanoTime(), _ -> {});
+    lookFor(ofTwoNames, _ -> {});
+  }
+
+  private void lookFor(ClientUpdate update, Consumer<byte[]> onMessage) throws Exception {
+    looks.lookAtAll(update, looks.questions(update.zone(), 0), ++now, onMessage);
+  }
+
+  @Test
+  void after_a_look_its_key_has_to_rest_and_no_other() throws Exception {
+    ClientUpdate slow = Updates.ofAnotherKey();
+    lookFor(slow, _ -> now += 1_000);
+
+    lookFor(ofTwoNames, _ -> {});
+
+    assertThatThrownBy(() -> lookFor(slow, _ -> {})).hasMessageContaining("a moment ago");
+    now += 3_000;
+    lookFor(slow, _ -> {});
+    assertThat(zone.transfers()).isEqualTo(4);
   }
 
   @Test
