@@ -312,13 +312,20 @@ final class LeaderTurn {
     }
   }
 
-  /** Or the drain would wait in vain for a member that ends at the same time. */
+  /**
+   * Or the drain would wait in vain for a member that ends at the same time. But one that the
+   * cluster file asks for stays, also then: the others may never come back.
+   */
   private static void keepInSyncSet(Turn t) {
     Lease lease = t.s.lease.get().lease();
     Set<MemberId> inSync = wantedInSync(t, lease);
-    if (!inSync.equals(lease.inSync())) {
+    if (!inSync.equals(lease.inSync()) && (hasWanted(t, inSync) || !hasWanted(t, lease.inSync()))) {
       t.write(Purpose.KEEP, lease.next(t.now.wallClock()).withInSync(inSync));
     }
+  }
+
+  private static boolean hasWanted(Turn t, Set<MemberId> members) {
+    return members.stream().anyMatch(member -> isWanted(t, member.name()));
   }
 
   private static Set<MemberId> wantedInSync(Turn t, Lease lease) {

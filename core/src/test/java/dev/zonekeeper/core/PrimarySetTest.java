@@ -36,6 +36,20 @@ class PrimarySetTest {
     assertThat(a.proposal().inSync()).containsExactlyInAnyOrder(A, B, C);
   }
 
+  /** As when one upgrade takes two pods away and replaces the third. */
+  @Test
+  void aLeaderThatGoesForGoodLeavesTheOneThatStaysInSync() {
+    Play a = written(leaderThatIsAskedFor(1, "b"));
+    assertThat(a.role()).isInstanceOf(Role.Draining.class);
+
+    written(a.on(new Event.Lagging(C)));
+    written(a.on(new Event.Lagging(B)));
+    a.on(new Event.Drained(a.lease().epoch()));
+
+    assertThat(a.proposal().holder()).isEmpty();
+    assertThat(a.proposal().inSync()).containsExactlyInAnyOrder(A, B);
+  }
+
   /** A set of two needs two copies of each update. */
   @Test
   void whoIsNeededForCommitsThenHasAllDataBeforeItComesIn() {
