@@ -60,6 +60,8 @@ public final class Zones {
       Process check =
           new ProcessBuilder(
                   Tools.find("named-checkzone"),
+                  "-i", // or it asks a resolver for the name servers of each delegation
+                  "local",
                   "-D",
                   "-o",
                   to.toString(),
