@@ -170,6 +170,12 @@ key "{{ .name }}" {
 {{- $_ := set $keys .name true -}}
 {{- end -}}
 {{- range .Values.clusterKey.names -}}
+{{- if regexMatch "\\.\\.|[^.]{64}" . -}}
+{{- fail (printf "clusterKey.names: expected a domain name, with 1 to 63 characters between its dots, found %s" .) -}}
+{{- end -}}
+{{- if eq . "zonekeeper-rndc" -}}
+{{- fail "clusterKey.names: zonekeeper-rndc is the name of the key between an agent and its named" -}}
+{{- end -}}
 {{- if hasKey $keys . -}}
 {{- fail (printf "clusterKey.names: %s is the name of a client's key" .) -}}
 {{- end -}}

@@ -26,11 +26,9 @@ import dev.zonekeeper.core.Settings;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.PeerCodec;
 import dev.zonekeeper.dns.Sender;
-import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsPool;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -96,8 +94,7 @@ final class MemberParts implements AutoCloseable {
     NamedSettings named = namedSettings();
     Predicate<String> algorithms = new KeyAlgorithms(named.named())::has;
     this.clusterKeys =
-        new ConfigWatch<>(
-            settings.clusterKey(), file -> readClusterKeys(file, algorithms), keys -> List.of());
+        new ConfigWatch<>(settings.clusterKey(), new ClusterKeyFile(algorithms), keys -> List.of());
     this.clientKeys =
         new ClientKeys(surroundings.cluster()::current, this::clusterKeys, algorithms);
     this.server = NameServer.of(named, clock, random);
@@ -140,18 +137,6 @@ final class MemberParts implements AutoCloseable {
       home.newIncarnation("it was a primary, and is a secondary");
     }
     return isInSync;
-  }
-
-  private static ClusterKeys readClusterKeys(Path file, Predicate<String> algorithms)
-      throws IOException {
-    ClusterKeys keys = ClusterKeys.read(file);
-    for (TsigKey key : keys.all()) {
-      ClientKeys.requireKnown(key.algorithm(), algorithms);
-      if (key.name().equals(ClientKeys.OF_THE_AGENT)) {
-        throw new IOException(file + ": " + key.name() + " is the name of another key");
-      }
-    }
-    return keys;
   }
 
   private NamedSettings namedSettings() throws NamedFailure {

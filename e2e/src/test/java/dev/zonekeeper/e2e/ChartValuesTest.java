@@ -56,6 +56,7 @@ final class ChartValuesTest {
         "keys: {clients: [{name: a, grants: [{zone: example.com, rule: 'zonesub ANY; };'}]}]} | rule",
         "keys: {clients: [{name: a, grants: [{zone: example.com, rule: zonesub // ANY}]}]} | rule",
         "clusterKey: {names: [a, a]}                                      | names",
+        "clusterKey: {names: [a, b..c]}                                   | clusterKey.names: expected a domain name",
         "clusterKey: {names: [certbot]}                                   | clusterKey.names: certbot is the name of a client's key",
         "timing: {leaseMillis: 1000}                                      | timing.renewMillis: expected less than timing.leaseMillis, which is 1000, found 1000",
         "timing: {heartbeatMillis: 5000}                                  | timing.heartbeatMillis",

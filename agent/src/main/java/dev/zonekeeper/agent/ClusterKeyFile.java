@@ -1,0 +1,60 @@
+package dev.zonekeeper.agent;
+
+import dev.zonekeeper.cluster.config.ConfigWatch;
+import dev.zonekeeper.dns.ClusterKeys;
+import dev.zonekeeper.dns.TsigKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the keys that members sign with. A member that runs takes a file only if all of it is good:
+ * it has keys that work. One that starts has none, and takes those that are good, so that a mistake
+ * in a second key does not end each member at its next start.
+ */
+final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterKeyFile.class);
+
+  private final Predicate<String> algorithms;
+  private boolean hasKeys;
+
+  /**
+   * @param algorithms whether BIND has the one of that name
+   */
+  ClusterKeyFile(Predicate<String> algorithms) {
+    this.algorithms = algorithms;
+  }
+
+  @Override
+  public synchronized ClusterKeys load(Path file) throws IOException {
+    List<String> mistakes = new ArrayList<>();
+    List<TsigKey> good = new ArrayList<>();
+    for (TsigKey key : TsigKey.read(file, mistakes::add).stream().distinct().toList()) {
+      try {
+        check(key, good);
+        good.add(key);
+      } catch (IOException e) {
+        mistakes.add(e.getMessage());
+      }
+    }
+    if (good.isEmpty() || (hasKeys && !mistakes.isEmpty())) {
+      String why = mistakes.isEmpty() ? "expected a key, found none" : mistakes.getFirst();
+      throw new IOException(file + ": " + why);
+    }
+    mistakes.forEach(why -> LOG.warn("{}: a key is left out: {}", file, why));
+    hasKeys = true;
+    return new ClusterKeys(good);
+  }
+
+  private void check(TsigKey key, List<TsigKey> before) throws IOException {
+    ClientKeys.requireKnown(key.algorithm(), algorithms);
+    if (key.name().equals(ClientKeys.OF_THE_AGENT)
+        || before.stream().anyMatch(other -> other.name().equals(key.name()))) {
+      throw new IOException(key.name() + " is the name of another key");
+    }
+  }
+}

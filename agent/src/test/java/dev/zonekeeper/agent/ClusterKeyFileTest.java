@@ -1,0 +1,47 @@
+package dev.zonekeeper.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.zonekeeper.agent.named.NamedConf;
+import dev.zonekeeper.dns.TsigKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClusterKeyFileTest {
+  private static final TsigKey GOOD = TsigKey.generate("good", new SecureRandom());
+
+  @TempDir Path folder;
+  private final ClusterKeyFile keys = new ClusterKeyFile(_ -> true);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two..dots", NamedConf.AGENT_KEY, "good"})
+  void aMemberStartsWithoutABadSecondKeyAndOneThatRunsRefusesTheFile(String name) throws Exception {
+    Path file = file(GOOD.statement() + called(name));
+
+    assertThat(keys.load(file).all()).containsExactly(GOOD);
+    assertThatThrownBy(() -> keys.load(file)).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void withoutAGoodKeyItDoesNotStart() {
+    assertThatThrownBy(() -> keys.load(file(called("two..dots"))))
+        .hasMessageContaining("cluster.key: ");
+    assertThatThrownBy(() -> keys.load(file("")))
+        .hasMessageEndingWith("expected a key, found none");
+  }
+
+  private static String called(String name) {
+    return TsigKey.generate("other-key", new SecureRandom()).statement().replace("other-key", name);
+  }
+
+  private Path file(String content) throws IOException {
+    return Files.writeString(folder.resolve("cluster.key"), content);
+  }
+}
