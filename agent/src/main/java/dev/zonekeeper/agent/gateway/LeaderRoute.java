@@ -67,7 +67,10 @@ final class LeaderRoute {
     this.nanoTime = nanoTime;
   }
 
-  /** Takes a message that has just arrived to the leader. */
+  /**
+   * Takes a message that has just arrived to the leader. The hold counts from now, however long an
+   * attempt takes: an update that is sent on after its client has given up may undo the next one.
+   */
   Answer take(Origin origin, Attempt attempt) throws InterruptedException {
     Duration hold = origin == Origin.CLIENT ? writeHold : writeHold.dividedBy(PEER_HOLD_FRACTION);
     long deadline = nanoTime.getAsLong() + hold.toNanos();
