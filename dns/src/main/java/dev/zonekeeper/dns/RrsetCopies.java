@@ -100,6 +100,10 @@ public final class RrsetCopies {
     Content content = Content.NONE;
     RecordCursor record = new RecordCursor(answer);
     while (record.next() && record.section() != RecordCursor.ADDITIONAL) {
+      if (record.type() == Type.CNAME && rrset.owner.equals(record.owner())) {
+        contents.put(rrset, Content.NONE);
+        return true; // the rest of the answer is about other names
+      }
       if (record.type() == Type.DNAME) {
         return false;
       }
