@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -69,6 +70,16 @@ public final class UpdateExtent {
     new UpdateExtent(update, MOST_OF_A_TYPE, MOST_OF_A_NAME)
         .count((name, records) -> each.merge(name, records, Integer::sum));
     return each;
+  }
+
+  /** Tells the type of each record that an update adds. */
+  public static void typesAdded(byte[] update, IntConsumer onType) {
+    RecordCursor change = new RecordCursor(update);
+    while (change.next()) {
+      if (change.section() == RecordCursor.AUTHORITY && change.dclass() == DClass.IN) {
+        onType.accept(change.type());
+      }
+    }
   }
 
   /** For an update of a zone of which nothing is known yet: see {@link #take}. */

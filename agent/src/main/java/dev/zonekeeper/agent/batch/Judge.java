@@ -107,6 +107,7 @@ final class Judge {
     JoinedUpdate joined = JoinedUpdate.of(id, updates, clock);
     return switch (joined.outcome(named.exchange(joined.message(), timeout))) {
       case APPLIED -> {
+        safeguards.areApplied(updates);
         updates.forEach(refusals::taken);
         judged(updates);
         yield Optional.of(new Verdict(true, ClientUpdate::applied));

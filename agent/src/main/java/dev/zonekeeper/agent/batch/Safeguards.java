@@ -113,7 +113,6 @@ final class Safeguards {
       } else if (!largeRrsets.admit(List.of(update), arrived)) {
         why = TOO_MANY_COPIES;
       } else {
-        looks.count(update);
         return Optional.empty();
       }
     } catch (IOException e) {
@@ -137,6 +136,7 @@ final class Safeguards {
 
   /** named has taken it, or may have. */
   void isApplied(ClientUpdate update) {
+    looks.count(update);
     if (TypesAtNames.mayBeTooMany(update.message())) {
       rareTypes.count(update.zone(), TypesAtNames.addedBy(update.message()).all());
     }
@@ -153,19 +153,19 @@ final class Safeguards {
       long now = System.nanoTime();
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);
-      boolean may =
-          updates.stream().noneMatch(doubts::mayUndo)
-              && largeChanges.changeFewTogether(updates)
-              && (!ds.isConcerned() || hasRights(first))
-              && !givesDsToNameServer(first, ds, now)
-              && largeRrsets.admit(updates, now);
-      if (may) {
-        updates.forEach(looks::count);
-      }
-      return may;
+      return updates.stream().noneMatch(doubts::mayUndo)
+          && largeChanges.changeFewTogether(updates)
+          && (!ds.isConcerned() || hasRights(first))
+          && !givesDsToNameServer(first, ds, now)
+          && largeRrsets.admit(updates, now);
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** named has taken those that went together. */
+  void areApplied(List<ClientUpdate> updates) {
+    updates.forEach(looks::count);
   }
 
   /** named has refused those that went together, and each will be asked about again. */

@@ -4,9 +4,9 @@ import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.FullestName;
 import dev.zonekeeper.dns.UpdateExtent;
-import dev.zonekeeper.dns.UpdatedNames;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +38,16 @@ final class ZoneLooks {
 
     /** The most records that a name had, and all that updates may have added since. */
     private long ofAName;
+
+    /** Records since, by type: however many there are, one name has no more than an RRset holds. */
+    private final Map<Integer, Integer> added = new HashMap<>();
+
+    void add(int type) {
+      if (added.getOrDefault(type, 0) < UpdateExtent.MOST_OF_A_TYPE) {
+        added.merge(type, 1, Integer::sum);
+        ofAName++;
+      }
+    }
   }
 
   private final NamedZones zones;
@@ -110,11 +120,11 @@ final class ZoneLooks {
     }
   }
 
-  /** It goes to named. */
+  /** named has taken it, or may have. What is refused must not count: it may be any key's. */
   void count(ClientUpdate update) {
     Look last = looks.get(update.zone());
-    if (last != null) {
-      last.ofAName += UpdatedNames.atMost(update.message());
+    if (last != null && last.ofAName < UpdateExtent.MOST_OF_A_NAME) {
+      UpdateExtent.typesAdded(update.message(), last::add);
     }
   }
 

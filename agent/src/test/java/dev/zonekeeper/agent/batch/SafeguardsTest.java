@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.Replies;
 import java.time.Clock;
 import java.util.Collections;
@@ -35,6 +36,26 @@ class SafeguardsTest {
     }
 
     assertThat(zone.questions()).isZero();
+  }
+
+  @Test
+  void what_named_has_not_taken_does_not_spoil_a_look() throws Exception {
+    ClientUpdate ofManyNames =
+        Updates.read(
+            Updates.deleting(
+                IntStream.range(0, 400).mapToObj(i -> "h" + i).toArray(String[]::new)));
+    ClientUpdate ofManyTypes = Updates.read(Updates.addingTypes("a", UNUSUAL, 30));
+    assertThat(safeguards.refusal(ofManyNames)).isEmpty();
+    assertThat(safeguards.refusal(ofManyTypes)).isEmpty();
+    int transfers = zone.transfers();
+
+    assertThat(safeguards.refusal(ofManyNames)).isEmpty();
+    assertThat(zone.transfers()).isEqualTo(transfers);
+
+    safeguards.isApplied(ofManyTypes);
+
+    assertThat(safeguards.refusal(ofManyNames)).isEmpty();
+    assertThat(zone.transfers()).isEqualTo(transfers + 1);
   }
 
   @Test

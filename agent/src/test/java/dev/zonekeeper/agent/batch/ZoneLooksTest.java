@@ -51,6 +51,17 @@ class ZoneLooksTest {
     assertThat(looks.mostChangedBy(ofTwoNames)).isEqualTo(2 * 10);
   }
 
+  /** Or a key that may change one record would have all others need a look each time. */
+  @Test
+  void deletions_do_not_count_and_one_type_no_more_than_an_rrset_holds() throws Exception {
+    for (int i = 0; i < 1_000; i++) {
+      looks.count(Updates.read(Updates.addingTypes("a", 65_101, 1)));
+      looks.count(Updates.read(Updates.removing("a")));
+    }
+
+    assertThat(looks.mostChangedBy(ofTwoNames)).isEqualTo(2 * 107);
+  }
+
   @Test
   void a_look_says_nothing_of_another_epoch() throws Exception {
     zone.raiseTo(ZoneSerial.firstOf(2).value());
