@@ -2,12 +2,14 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.cluster.config.ConfigWatch;
 import dev.zonekeeper.dns.ClusterKeys;
+import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,7 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
       try {
         check(key, good);
         good.add(key);
-      } catch (IOException e) {
+      } catch (IOException | IllegalArgumentException e) {
         mistakes.add(e.getMessage());
       }
     }
@@ -52,8 +54,8 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
 
   private void check(TsigKey key, List<TsigKey> before) throws IOException {
     ClientKeys.requireKnown(key.algorithm(), algorithms);
-    if (key.name().equals(ClientKeys.OF_THE_AGENT)
-        || before.stream().anyMatch(other -> other.name().equals(key.name()))) {
+    KeyRing.of(Stream.concat(before.stream(), Stream.of(key)).toList()); // refuses two of one name
+    if (key.name().equals(ClientKeys.OF_THE_AGENT)) {
       throw new IOException(key.name() + " is the name of another key");
     }
   }

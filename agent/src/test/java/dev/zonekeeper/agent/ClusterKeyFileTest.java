@@ -30,6 +30,15 @@ class ClusterKeyFileTest {
   }
 
   @Test
+  void twoKeysOfOneNameAreExplained() throws IOException {
+    Path file = file(GOOD.statement() + called("good"));
+    keys.load(file);
+
+    assertThatThrownBy(() -> keys.load(file))
+        .hasMessage(file + ": good. is the name of two different keys; give the new one another");
+  }
+
+  @Test
   void withoutAGoodKeyItDoesNotStart() {
     assertThatThrownBy(() -> keys.load(file(called("two..dots"))))
         .hasMessageContaining("cluster.key: ");

@@ -1,7 +1,5 @@
 package dev.zonekeeper.dns;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.xbill.DNS.Name;
@@ -21,21 +19,6 @@ public record ClusterKeys(List<TsigKey> all) {
       throw new IllegalArgumentException("expected a key, found none");
     }
     KeyRing.of(all);
-  }
-
-  /**
-   * Reads them from a file in BIND's syntax.
-   *
-   * @throws IOException the file cannot be read, or does not have what it must: the message says
-   *     what
-   */
-  public static ClusterKeys read(Path file) throws IOException {
-    List<TsigKey> keys = TsigKey.read(file);
-    try {
-      return new ClusterKeys(keys);
-    } catch (IllegalArgumentException e) {
-      throw new IOException(file + ": " + e.getMessage(), e);
-    }
   }
 
   /** The key that this member signs with. */

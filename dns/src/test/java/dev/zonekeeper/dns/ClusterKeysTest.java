@@ -1,13 +1,9 @@
 package dev.zonekeeper.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ClusterKeysTest {
   private static final String OLD =
@@ -19,15 +15,13 @@ class ClusterKeysTest {
       """;
   private static final String NEXT = OLD.replace("cluster", "next");
 
-  @TempDir Path folder;
-
-  private Path file(String content) throws IOException {
-    return Files.writeString(folder.resolve("cluster.key"), content);
+  private static ClusterKeys of(String file) {
+    return new ClusterKeys(TsigKey.parse(file));
   }
 
   @Test
-  void a_member_signs_with_the_first_key_of_the_file_and_takes_all() throws IOException {
-    ClusterKeys keys = ClusterKeys.read(file(NEXT + OLD));
+  void a_member_signs_with_the_first_key_of_the_file_and_takes_all() {
+    ClusterKeys keys = of(NEXT + OLD);
 
     assertThat(keys.first().name()).hasToString("next.");
     assertThat(keys.find(Samples.name("Cluster."))).contains(keys.all().getLast());
@@ -35,20 +29,17 @@ class ClusterKeysTest {
   }
 
   @Test
-  void a_key_that_is_there_twice_is_one_key() throws IOException {
-    assertThat(ClusterKeys.read(file(OLD + NEXT + OLD)).all()).hasSize(2);
+  void a_key_that_is_there_twice_is_one_key() {
+    assertThat(of(OLD + NEXT + OLD).all()).hasSize(2);
   }
 
   @Test
-  void a_file_without_a_key_or_with_two_of_one_name_is_refused() throws IOException {
-    Path empty = file("# nothing yet");
-    assertThatIOException()
-        .isThrownBy(() -> ClusterKeys.read(empty))
-        .withMessage(empty + ": expected a key, found none");
-    Path same = file(OLD + OLD.replace("c2VjcmV0", "b3RoZXI="));
-    assertThatIOException()
-        .isThrownBy(() -> ClusterKeys.read(same))
-        .withMessage(
-            same + ": cluster. is the name of two different keys; give the new one another");
+  void a_file_without_a_key_or_with_two_of_one_name_is_refused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> of("# nothing yet"))
+        .withMessage("expected a key, found none");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> of(OLD + OLD.replace("c2VjcmV0", "b3RoZXI=")))
+        .withMessage("cluster. is the name of two different keys; give the new one another");
   }
 }
