@@ -156,6 +156,9 @@ key "{{ .name }}" {
 {{- if regexMatch "\\.\\.|[^.]{64}" $key.name -}}
 {{- fail (printf "keys.clients: expected a domain name, with 1 to 63 characters between its dots, found %s" $key.name) -}}
 {{- end -}}
+{{- if eq $key.name "zonekeeper-rndc" -}}
+{{- fail "keys.clients: zonekeeper-rndc is the name of the key between an agent and its named" -}}
+{{- end -}}
 {{- $_ := set $keys $key.name true -}}
 {{- range $key.grants -}}
 {{- if not (hasKey $zones .zone) -}}
