@@ -17,6 +17,7 @@ import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,7 +174,8 @@ final class NewZones {
         parts.files().begin(name, zone.spec().id(), seed.get());
         seeded.add(zone);
       } catch (IOException e) {
-        refused.add(name, "its seed cannot be used: " + e, wish);
+        String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
+        refused.add(name, "its seed cannot be used: " + why, wish);
       }
     }
     parts.files().force();
