@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,12 +23,15 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterKeyFile.class);
 
   private final Predicate<String> algorithms;
+  private final Consumer<String> onMistake;
   private boolean hasKeys;
 
   /**
    * @param algorithms whether BIND has the one of that name
+   * @param onMistake told the first of a file
    */
-  ClusterKeyFile(Predicate<String> algorithms) {
+  ClusterKeyFile(Predicate<String> algorithms, Consumer<String> onMistake) {
+    this.onMistake = onMistake;
     this.algorithms = algorithms;
   }
 
@@ -43,9 +47,14 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
         mistakes.add(e.getMessage());
       }
     }
-    if (good.isEmpty() || (hasKeys && !mistakes.isEmpty())) {
-      String why = mistakes.isEmpty() ? "expected a key, found none" : mistakes.getFirst();
-      throw new IOException(file + ": " + why);
+    if (good.isEmpty()) {
+      mistakes.add("expected a key, found none");
+    }
+    if (!mistakes.isEmpty()) {
+      onMistake.accept(mistakes.getFirst());
+      if (hasKeys || good.isEmpty()) {
+        throw new IOException(file + ": " + mistakes.getFirst());
+      }
     }
     mistakes.forEach(why -> LOG.warn("{}: a key is left out: {}", file, why));
     hasKeys = true;

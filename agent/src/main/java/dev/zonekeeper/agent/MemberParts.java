@@ -94,7 +94,10 @@ final class MemberParts implements AutoCloseable {
     NamedSettings named = namedSettings();
     Predicate<String> algorithms = new KeyAlgorithms(named.named())::has;
     this.clusterKeys =
-        new ConfigWatch<>(settings.clusterKey(), new ClusterKeyFile(algorithms), keys -> List.of());
+        new ConfigWatch<>(
+            settings.clusterKey(),
+            new ClusterKeyFile(algorithms, surroundings::badClusterKey),
+            keys -> List.of());
     this.clientKeys =
         new ClientKeys(surroundings.cluster()::current, this::clusterKeys, algorithms);
     this.server = NameServer.of(named, clock, random);

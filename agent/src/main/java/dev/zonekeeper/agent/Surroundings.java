@@ -32,6 +32,9 @@ public interface Surroundings extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Told what is wrong with the file of the cluster's keys, once each time; returns at once. */
+  default void badClusterKey(String why) {}
+
   /** Told what the member is, again and again; returns at once. */
   void show(Showing now);
 

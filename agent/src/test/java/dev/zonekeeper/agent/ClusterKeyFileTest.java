@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +20,8 @@ class ClusterKeyFileTest {
   private static final TsigKey GOOD = TsigKey.generate("good", new SecureRandom());
 
   @TempDir Path folder;
-  private final ClusterKeyFile keys = new ClusterKeyFile(_ -> true);
+  private final List<String> told = new ArrayList<>();
+  private final ClusterKeyFile keys = new ClusterKeyFile(_ -> true, told::add);
 
   @ParameterizedTest
   @ValueSource(strings = {"two..dots", NamedConf.AGENT_KEY, "good"})
@@ -27,6 +30,7 @@ class ClusterKeyFileTest {
 
     assertThat(keys.load(file).all()).containsExactly(GOOD);
     assertThatThrownBy(() -> keys.load(file)).isInstanceOf(IOException.class);
+    assertThat(told).hasSize(2);
   }
 
   @Test

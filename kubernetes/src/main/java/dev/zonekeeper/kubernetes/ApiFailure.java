@@ -29,6 +29,11 @@ public final class ApiFailure extends IOException {
     return code == 401;
   }
 
+  /** The account has not the right, or a policy of the cluster says no. */
+  boolean isForbidden() {
+    return code == 403;
+  }
+
   /** There is no such object. */
   boolean isNotFound() {
     return code == 404;

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,9 @@ public final class KubernetesLeaseStore implements LeaseStore {
   private Optional<Long> failedAt = Optional.empty();
 
   private int failures;
+
+  private volatile Consumer<String> onForbidden = _ -> {};
+  private boolean isForbidden;
 
   /** The version that was damaged last, of which the log speaks once. */
   private String damaged = "";
@@ -114,6 +118,11 @@ public final class KubernetesLeaseStore implements LeaseStore {
     return versioned(fetch());
   }
 
+  /** Told why a write is not allowed; then not again until one has been. */
+  void onForbidden(Consumer<String> listener) {
+    onForbidden = listener;
+  }
+
   /** The uid of the object as last seen, for events about it. */
   Optional<String> uid() {
     lock.lock();
@@ -134,6 +143,7 @@ public final class KubernetesLeaseStore implements LeaseStore {
     CasResult result = swap(expectedVersion, next);
     failedAt = Optional.empty();
     failures = 0;
+    isForbidden &= !(result instanceof Applied);
     return result;
   }
 
@@ -169,6 +179,11 @@ public final class KubernetesLeaseStore implements LeaseStore {
     } catch (ApiFailure refused) {
       if (refused.isConflict() || (expectedVersion.isPresent() && refused.isNotFound())) {
         return new Conflict(versioned(fetch()));
+      }
+      if (refused.isForbidden() && !isForbidden) {
+        isForbidden = true;
+        LOG.warn("{}", refused.getMessage());
+        onForbidden.accept(refused.getMessage());
       }
       throw refused;
     }

@@ -114,6 +114,7 @@ public final class KubernetesSurroundings implements Surroundings {
     this.lease =
         KubernetesLeaseStore.watched(
             api, environment.leaseNamespace(), environment.leaseName(outline), outline.name());
+    lease.onForbidden(why -> tellOfPod(Events.Weight.WARNING, "LeaseForbidden", why));
     // The label of a life before a crash must not outlive the start.
     boolean primary = PodEnvironment.kind(outline, environment.pod()) == ClusterFile.Kind.PRIMARY;
     roles.show(new RoleOnPods.Marks(primary ? "standby" : "secondary", false));
@@ -213,6 +214,11 @@ public final class KubernetesSurroundings implements Surroundings {
                   ? " holds every acknowledged update and may take over"
                   : " may lack updates and may not take over: " + now.why()));
     }
+  }
+
+  @Override
+  public void badClusterKey(String why) {
+    tellOfPod(Events.Weight.WARNING, "BadClusterKey", "in cluster.key: " + why);
   }
 
   private void badClusterFile(String why) {

@@ -647,6 +647,29 @@ class KubernetesSurroundingsTest {
   }
 
   @Test
+  void aLeaseThatItMayNotWriteAndABadClusterKeyAreEventsOfThePodOnce() throws Exception {
+    pod(SELF, "");
+    KubernetesSurroundings surroundings = surroundings();
+    LeaseStore store = surroundings.lease();
+    lease(store);
+    LeaseStore.Versioned now = store.read().orElseThrow();
+    plane.changeTheChartsRole(admin, "/rules/1/verbs/2", "none");
+    open.add(() -> plane.changeTheChartsRole(admin, "/rules/1/verbs/2", "update"));
+    await().atMost(SOON).until(() -> !plane.allows("update", "leases", CLUSTER));
+
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> store.compareAndSet(Optional.of(now.version()), now.lease()))
+          .hasMessageContaining("403");
+    }
+    surroundings.badClusterKey("two..dots is no name");
+
+    await().atMost(SOON).until(() -> !events("Pod", "BadClusterKey").isEmpty());
+    assertThat(events("Pod", "LeaseForbidden"))
+        .singleElement()
+        .satisfies(event -> assertThat(event.getMessage()).contains("403", "leases"));
+  }
+
+  @Test
   void theRoleGivesNothingElse() throws Exception {
     try (Api api = Api.of(plane.as(ControlPlane.AGENT, plane.port()), Duration.ofSeconds(2))) {
       for (String path :
