@@ -101,7 +101,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
         DnsServer.start(
             parts.settings().everywhere(MemberSettings::peer),
             EnumSet.of(DnsServer.Transport.TCP),
-            ServerLimits.DEFAULT,
+            ServerLimits.PEERS,
             new PeerServer(parts.codec(), member::facts, this));
     new JvmMemoryMetrics().bindTo(metrics);
     Gauge.builder("zonekeeper_named_up", named, n -> n.isHealthy() ? 1 : 0)

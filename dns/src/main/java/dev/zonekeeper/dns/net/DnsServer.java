@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,14 +43,15 @@ public final class DnsServer implements AutoCloseable {
 
   private final ServerLimits limits;
   private final Handler handler;
-  private final InFlight inFlight;
-  private final InFlight arriving;
+  private final InFlight messages;
+  private final InFlight bytes;
+  private final AtomicInteger arriving = new AtomicInteger();
   private final AtomicInteger unread = new AtomicInteger();
   private final Map<ServerEvent, LongAdder> counters =
       Stream.of(ServerEvent.values())
           .collect(Collectors.toUnmodifiableMap(Function.identity(), event -> new LongAdder()));
   private final Map<ServerEvent, Long> saidAt = new ConcurrentHashMap<>();
-  private final Set<TcpClientConnection> connections = ConcurrentHashMap.newKeySet();
+  private final Connections<TcpClientConnection> connections = new Connections<>();
   private final List<UdpListener> udp = new ArrayList<>();
   private final List<TcpListener> tcp = new ArrayList<>();
   private final List<InetSocketAddress> addresses = new ArrayList<>();
@@ -59,8 +61,8 @@ public final class DnsServer implements AutoCloseable {
   private DnsServer(ServerLimits limits, Handler handler) {
     this.limits = limits;
     this.handler = handler;
-    this.inFlight = new InFlight(limits.inFlight(), limits.inFlightBytes());
-    this.arriving = new InFlight(0, limits.inFlightBytes() / 4 * 3);
+    this.messages = new InFlight(limits.inFlight());
+    this.bytes = new InFlight(limits.inFlightBytes());
   }
 
   /**
@@ -146,7 +148,7 @@ public final class DnsServer implements AutoCloseable {
 
   /** Messages that are being handled now. */
   public int messagesInFlight() {
-    return inFlight.messages();
+    return messages.all();
   }
 
   /**
@@ -158,9 +160,8 @@ public final class DnsServer implements AutoCloseable {
     long deadline = System.nanoTime() + atMost.toNanos();
     stopping = true;
     closeAll(tcp);
-    connections.forEach(TcpClientConnection::readNoMore);
-    while ((inFlight.messages() > 0 || !connections.isEmpty())
-        && System.nanoTime() - deadline < 0) {
+    connections.all().forEach(TcpClientConnection::readNoMore);
+    while ((messages.all() > 0 || connections.size() > 0) && System.nanoTime() - deadline < 0) {
       Thread.sleep(2);
     }
     close();
@@ -173,7 +174,7 @@ public final class DnsServer implements AutoCloseable {
     closed = true;
     closeAll(tcp);
     closeAll(udp);
-    connections.forEach(TcpClientConnection::close);
+    connections.all().forEach(TcpClientConnection::close);
   }
 
   void happened(ServerEvent event) {
@@ -197,38 +198,18 @@ public final class DnsServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Takes memory for a part of a message that is still coming in. Never all there is: those who
-   * send slowly leave some to those who do not.
-   */
-  void reservePart(int bytes) throws IOException {
-    if (!arriving.addBytes(bytes)) {
-      throw overloaded();
-    }
-    if (!inFlight.addBytes(bytes)) {
-      arriving.removeBytes(bytes);
-      throw overloaded();
-    }
+  /** The parts of messages that are still coming in became more by so many bytes, or fewer. */
+  void arriving(int more) {
+    arriving.addAndGet(more);
   }
 
-  /** The message will not come in whole. */
-  void releasePart(int bytes) {
-    arriving.removeBytes(bytes);
-    inFlight.removeBytes(bytes);
-  }
-
-  /** The message is there; takes the memory that was not reserved for it while it came in. */
-  void whole(int reserved, int length) throws IOException {
-    arriving.removeBytes(reserved);
-    if (!inFlight.addBytes(counted(length) - reserved)) {
-      inFlight.removeBytes(reserved);
-      throw overloaded();
-    }
-  }
-
-  /** Their number bounds what short messages take, so long ones cannot keep them out. */
-  private static int counted(int length) {
-    return length > SHORT ? length : 0;
+  /** Who has the most in unfinished messages goes until those of the others have room. */
+  void boundArriving() {
+    bound(
+        arriving,
+        limits.arrivingBytes(),
+        TcpClientConnection::arrivingBytes,
+        ServerEvent.UNFINISHED_CLOSED);
   }
 
   /** Answers that clients have not read became more by so many bytes, or fewer. */
@@ -238,48 +219,59 @@ public final class DnsServer implements AutoCloseable {
 
   /** Who leaves the most answers unread goes until those of the others have room. */
   void boundUnread() {
-    if (unread.get() > limits.inFlightBytes()) {
-      synchronized (unread) {
-        Optional<TcpClientConnection> most = Displacement.mostUnread(connections);
-        while (unread.get() > limits.inFlightBytes() && most.isPresent()) {
-          happened(ServerEvent.UNREAD_CLOSED, most.get().from());
+    bound(
+        unread,
+        limits.inFlightBytes(),
+        TcpClientConnection::unreadBytes,
+        ServerEvent.UNREAD_CLOSED);
+  }
+
+  private void bound(
+      AtomicInteger all, int limit, ToIntFunction<TcpClientConnection> ofOne, ServerEvent why) {
+    if (all.get() > limit) {
+      synchronized (all) {
+        while (all.get() > limit) {
+          Optional<TcpClientConnection> most = connections.withMost(ofOne);
+          if (most.isEmpty()) {
+            return;
+          }
+          happened(why, most.get().from());
           most.get().close();
-          most = Displacement.mostUnread(connections);
         }
       }
     }
   }
 
-  private IOException overloaded() {
-    happened(ServerEvent.OVERLOADED);
-    return new IOException("too many bytes in flight");
-  }
-
   /** A message came in over UDP. */
   void received(byte[] message, Exchange exchange) {
     happened(ServerEvent.UDP_MESSAGE);
-    if (stopping) {
-      return;
-    }
-    if (inFlight.addBytes(counted(message.length))) {
+    if (!stopping && keeps(message, exchange)) {
       handle(message, exchange, () -> {});
-    } else {
+    }
+  }
+
+  /** Takes memory for a message until it has been handled; false: it has been refused. */
+  boolean keeps(byte[] message, Exchange exchange) {
+    boolean fits = bytes.take(Network.of(exchange.client().address()), counted(message));
+    if (!fits) {
       refuse(message, exchange);
     }
+    return fits;
+  }
+
+  /** Their number bounds what short messages take, so long ones cannot keep them out. */
+  private static int counted(byte[] message) {
+    return message.length > SHORT ? message.length : 0;
   }
 
   /**
-   * A message came in over TCP, its bytes reserved.
+   * Has a message handled that it {@link #keeps}.
    *
    * @param done run when it has been handled
    */
-  void received(byte[] message, Exchange exchange, Runnable done) {
-    happened(ServerEvent.TCP_MESSAGE);
-    handle(message, exchange, done);
-  }
-
-  private void handle(byte[] message, Exchange exchange, Runnable done) {
-    if (message.length >= DnsHeader.LENGTH && inFlight.addMessage()) {
+  void handle(byte[] message, Exchange exchange, Runnable done) {
+    Network from = Network.of(exchange.client().address());
+    if (message.length >= DnsHeader.LENGTH && messages.take(from, 1)) {
       Thread.startVirtualThread(() -> {
         try {
           handler.handle(message, exchange);
@@ -292,14 +284,14 @@ public final class DnsServer implements AutoCloseable {
           happened(ServerEvent.HANDLER_FAILED);
           log.warn("{}: a message was not handled", exchange.client(), e);
         } finally {
-          inFlight.removeMessage();
-          inFlight.removeBytes(counted(message.length));
+          bytes.giveBack(from, counted(message));
+          messages.giveBack(from, 1);
           done.run();
         }
       });
     } else {
       refuse(message, exchange);
-      inFlight.removeBytes(counted(message.length));
+      bytes.giveBack(from, counted(message));
       done.run();
     }
   }
@@ -309,7 +301,7 @@ public final class DnsServer implements AutoCloseable {
       happened(ServerEvent.TOO_SHORT);
       return;
     }
-    happened(ServerEvent.OVERLOADED);
+    happened(ServerEvent.OVERLOADED, exchange.client().address());
     if (!DnsHeader.isResponse(message)) {
       try {
         exchange.answer(DnsHeader.servfail(message));
@@ -359,7 +351,7 @@ public final class DnsServer implements AutoCloseable {
 
   private boolean makeRoom(Socket newcomer) {
     Optional<TcpClientConnection> displaced =
-        Displacement.choose(connections, newcomer.getInetAddress());
+        connections.displacedBy(Network.of(newcomer.getInetAddress()));
     displaced.ifPresent(connection -> {
       happened(ServerEvent.CONNECTION_DISPLACED, connection.from());
       connections.remove(connection);
@@ -378,7 +370,7 @@ public final class DnsServer implements AutoCloseable {
     while (!closed) {
       pause(interval);
       long now = System.nanoTime();
-      connections.forEach(connection -> connection.sweep(now));
+      connections.all().forEach(connection -> connection.sweep(now));
     }
   }
 

@@ -1,45 +1,49 @@
 package dev.zonekeeper.dns.net;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.HashMap;
+import java.util.Map;
 
-/** A number of things and a number of bytes that may be there at a time. */
+/**
+ * So many messages, or bytes, as may be there at a time. One {@link Network} may have three times
+ * as many as it leaves free. Thread-safe.
+ */
 final class InFlight {
+  private static final int TIMES_THE_FREE = 3;
 
-  private final int maxCount;
-  private final int maxBytes;
-  private final AtomicInteger count = new AtomicInteger();
-  private final AtomicInteger bytes = new AtomicInteger();
+  private final int most;
+  private final Map<Network, Integer> taken = new HashMap<>();
+  private int all;
 
-  InFlight(int maxCount, int maxBytes) {
-    this.maxCount = maxCount;
-    this.maxBytes = maxBytes;
+  InFlight(int most) {
+    this.most = most;
   }
 
-  boolean addMessage() {
-    return add(count, 1, maxCount);
-  }
-
-  boolean addBytes(int more) {
-    return more == 0 || add(bytes, more, maxBytes);
-  }
-
-  void removeMessage() {
-    count.decrementAndGet();
-  }
-
-  void removeBytes(int fewer) {
-    bytes.addAndGet(-fewer);
-  }
-
-  int messages() {
-    return count.get();
-  }
-
-  private static boolean add(AtomicInteger counter, int more, int max) {
-    boolean fits = counter.addAndGet(more) <= max;
-    if (!fits) {
-      counter.addAndGet(-more);
+  /** False, and nothing is taken, if that is more than its share. */
+  boolean take(Network by, int more) {
+    if (more == 0) {
+      return true;
     }
-    return fits;
+    synchronized (this) {
+      int own = taken.getOrDefault(by, 0) + more;
+      if (own > (long) TIMES_THE_FREE * (most - all - more)) {
+        return false;
+      }
+      taken.put(by, own);
+      all += more;
+      return true;
+    }
+  }
+
+  void giveBack(Network by, int fewer) {
+    if (fewer > 0) {
+      synchronized (this) {
+        taken.computeIfPresent(by, (_, own) -> own == fewer ? null : own - fewer);
+        all -= fewer;
+      }
+    }
+  }
+
+  synchronized int all() {
+    return all;
   }
 }

@@ -9,8 +9,8 @@ public enum ServerEvent {
   /** A TCP connection was closed at once because there were too many. */
   CONNECTION_REFUSED,
   /**
-   * A TCP connection with nothing in flight was closed in favour of a new one, because its network
-   * held the most when there were too many.
+   * A TCP connection was closed in favour of a new one, because its network held the most when
+   * there were too many.
    */
   CONNECTION_DISPLACED,
   /** A TCP connection was closed because it was silent for too long. */
@@ -24,9 +24,11 @@ public enum ServerEvent {
    * took too much memory.
    */
   UNREAD_CLOSED,
+  /** The same for what it had of a message that had not come in whole. */
+  UNFINISHED_CLOSED,
   /** A TCP connection was closed because of a message that was too large. */
   OVERSIZED,
-  /** A message was answered SERVFAIL, or its connection closed, because too much was in flight. */
+  /** A message was answered SERVFAIL because too much was in flight, or of its network. */
   OVERLOADED,
   /** A message was dropped because it was shorter than a DNS header. */
   TOO_SHORT,

@@ -7,13 +7,12 @@ import java.time.Duration;
  * connection is closed, and a counter goes up.
  *
  * @param tcpConnections connections at a time. Past that a new one takes the place of another of
- *     the network that holds the most ({@link Displacement}), or is closed as soon as it is
- *     accepted
- * @param inFlight messages that are being handled at a time, UDP and TCP together
- * @param inFlightBytes the bytes of those that have more than 512, and of what is being received
- *     over TCP, which may be three quarters of it at most; the first 512 bytes of a message are not
- *     counted before it is whole. As many again are for answers that TCP clients have not read:
- *     past that, the one with the most is closed
+ *     the network that holds the most ({@link Connections}), or is closed as soon as it is accepted
+ * @param inFlight messages that are being handled at a time, UDP and TCP together. One network may
+ *     have three times as many as it leaves free
+ * @param inFlightBytes the bytes of those that have more than 512, shared in the same way. As many
+ *     again are for answers that TCP clients have not read, and a third for messages that have not
+ *     come in whole: past that, the connection with the most is closed
  * @param inFlightPerConnection messages of one TCP connection that are being handled; while there
  *     are so many, the connection is not read
  * @param unreadBytes how many bytes of answers wait for a TCP client that does not read them; while
@@ -39,11 +38,11 @@ public record ServerLimits(
 
   /**
    * For thousands of clients at once. What long messages take is a sixth of the heap at most: 16
-   * MiB of the agent's 96.
+   * MiB of the agent's 96. Connections take about as much, up to 12 KiB each.
    */
   public static final ServerLimits DEFAULT =
       new ServerLimits(
-          10_000,
+          (int) Math.min(10_000, Runtime.getRuntime().maxMemory() / (64 << 10)),
           12_000,
           (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 6),
           200,
@@ -56,6 +55,11 @@ public record ServerLimits(
 
   /** For the members of one cluster, each of which speaks for all its clients. */
   public static final ServerLimits PEERS = DEFAULT.withCounts(1_000, 12_000, 5_000);
+
+  /** For what has come in of TCP messages that are longer than 512 bytes, and not whole yet. */
+  int arrivingBytes() {
+    return inFlightBytes / 3;
+  }
 
   /** The same with other numbers of connections and messages. */
   public ServerLimits withCounts(int connections, int messages, int messagesPerConnection) {

@@ -14,17 +14,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A TCP connection of a client: read by a virtual thread of its own, each message handled on
  * another, answers written as they come. The server's sweeper looks at it from time to time and
  * closes it when it takes too long.
  */
-final class TcpClientConnection implements Displacement.Held {
+final class TcpClientConnection implements Connections.Held {
 
   private static final int INPUT_BUFFER = 2048;
 
-  /** How long a client may leave an answer unread before its place can be another's. */
+  /** How long a client may leave an answer unread before it counts as idle. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   /** So much of a message comes in whatever others hold: most updates and queries are no longer. */
@@ -44,6 +45,8 @@ final class TcpClientConnection implements Displacement.Held {
   private final CompletableFuture<EndedBy> end = new CompletableFuture<>();
   private final TcpExchange exchange = new TcpExchange();
   private final ClientAddress client;
+  private final Network network;
+  private final AtomicInteger arriving = new AtomicInteger();
   private volatile long lastActive = System.nanoTime();
   private volatile long readingSince;
   private volatile Object note;
@@ -57,6 +60,7 @@ final class TcpClientConnection implements Displacement.Held {
     this.slots = new Semaphore(limits.inFlightPerConnection());
     var from = (InetSocketAddress) socket.getRemoteSocketAddress();
     this.client = new ClientAddress(from.getAddress(), from.getPort());
+    this.network = Network.of(from.getAddress());
   }
 
   /** Reads until the end and returns when the last message is answered or the socket closed. */
@@ -82,20 +86,29 @@ final class TcpClientConnection implements Displacement.Held {
     }
   }
 
-  @Override
-  public InetAddress from() {
+  InetAddress from() {
     return client.address();
   }
 
   @Override
-  public boolean mayGo() {
+  public Network network() {
+    return network;
+  }
+
+  @Override
+  public boolean isIdle() {
     return slots.availablePermits() == limits.inFlightPerConnection()
         && (writer.idle() || since(writer.writingSince(), System.nanoTime()) > PATIENCE.toNanos());
   }
 
-  @Override
-  public int unreadBytes() {
+  /** Of answers. */
+  int unreadBytes() {
     return writer.unreadBytes();
+  }
+
+  /** What is taken for a message that has not come in whole. */
+  int arrivingBytes() {
+    return arriving.get();
   }
 
   @Override
@@ -131,6 +144,7 @@ final class TcpClientConnection implements Displacement.Held {
   void close() {
     end.complete(EndedBy.THIS_SIDE);
     writer.close();
+    reserve(0);
     try {
       socket.close();
     } catch (IOException e) {
@@ -174,8 +188,11 @@ final class TcpClientConnection implements Displacement.Held {
     }
     byte[] message = receive(in, length);
     readingSince = 0;
-    slots.acquire();
-    server.received(message, exchange, this::handled);
+    server.happened(ServerEvent.TCP_MESSAGE);
+    if (server.keeps(message, exchange)) {
+      slots.acquire();
+      server.handle(message, exchange, this::handled);
+    }
     return true;
   }
 
@@ -183,27 +200,24 @@ final class TcpClientConnection implements Displacement.Held {
   private byte[] receive(InputStream in, int length) throws IOException {
     byte[] message = new byte[Math.min(length, UNRESERVED)];
     int have = 0;
-    int reserved = 0;
-    try {
-      while (true) {
-        have += in.readNBytes(message, have, message.length - have);
-        if (have < message.length) {
-          throw new EOFException("the stream ended within a message");
-        }
-        if (have == length) {
-          break;
-        }
-        int next = Math.min(length, have * 4);
-        server.reservePart(next - reserved);
-        reserved = next;
-        message = Arrays.copyOf(message, next);
+    while (true) {
+      have += in.readNBytes(message, have, message.length - have);
+      if (have < message.length) {
+        throw new EOFException("the stream ended within a message");
       }
-    } catch (IOException e) {
-      server.releasePart(reserved);
-      throw e;
+      if (have == length) {
+        reserve(0);
+        return message;
+      }
+      int next = Math.min(length, have * 4);
+      reserve(next);
+      server.boundArriving();
+      message = Arrays.copyOf(message, next);
     }
-    server.whole(reserved, length);
-    return message;
+  }
+
+  private void reserve(int bytes) {
+    server.arriving(bytes - arriving.getAndSet(bytes));
   }
 
   private void handled() {

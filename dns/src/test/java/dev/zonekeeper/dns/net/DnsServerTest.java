@@ -19,6 +19,7 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class DnsServerTest {
@@ -275,11 +278,7 @@ class DnsServerTest {
     }
     await().until(() -> server.messagesInFlight() == 0);
 
-    Socket other = new Socket();
-    open.add(other);
-    other.bind(new InetSocketAddress("127.0.0.2", 0));
-    other.connect(server.address());
-    exchange(other, query(4));
+    exchange(tcpFrom("127.0.0.2", server), query(4));
 
     assertThat(server.openConnections()).isEqualTo(3);
     assertThat(server.count(ServerEvent.CONNECTION_DISPLACED)).isEqualTo(1);
@@ -391,7 +390,7 @@ class DnsServerTest {
     CountDownLatch release = new CountDownLatch(1);
     DnsServer server =
         server(
-            ServerLimits.DEFAULT.withCounts(10, 2, 10),
+            ServerLimits.DEFAULT.withCounts(10, 3, 10),
             (message, exchange) -> {
               release.await();
               exchange.answer(answer(message));
@@ -418,42 +417,63 @@ class DnsServerTest {
   }
 
   @Test
-  void memoryForMessagesIsBoundedWhoeverHoldsIt() throws Exception {
-    DnsServer server = server(ServerLimits.DEFAULT.withBytes(100_000, 1 << 20, 65535), ECHO);
-    List<Socket> hoarders = new ArrayList<>();
+  void memoryForUnfinishedMessagesIsBoundedWhoeverHoldsIt() throws Exception {
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT.withBytes(300_000, 1 << 20, 65535).withTimes(LONG, LONG, LONG),
+            ECHO);
+    List<Socket> hoarders = List.of(tcp(server), tcp(server), tcp(server));
 
-    // Each claims 60 KB and sends them all but for the last byte: only one fits.
-    for (int i = 0; i < 3; i++) {
-      Socket hoarder = tcp(server);
-      hoarder.getOutputStream().write(new byte[] {(byte) (60_000 >> 8), (byte) 60_000});
-      hoarder.getOutputStream().write(new byte[59_999]);
-      hoarders.add(hoarder);
+    for (Socket hoarder : hoarders) {
+      sendUnfinished(hoarder, 60_000); // only one fits
     }
 
-    await().until(() -> server.count(ServerEvent.OVERLOADED) >= 2);
-    await().until(() -> server.openConnections() <= 1);
+    await().until(() -> server.count(ServerEvent.UNFINISHED_CLOSED) == 2);
+    await().until(() -> server.openConnections() == 1);
     for (Socket hoarder : hoarders) {
       hoarder.close();
     }
     await().until(() -> server.openConnections() == 0);
     assertThat(exchange(tcp(server), query(1, 65_000))).hasSize(65_000);
+    assertThat(server.count(ServerEvent.UNFINISHED_CLOSED)).isEqualTo(2);
   }
 
   @Test
-  void clientsThatSendLargeMessagesSlowlyLeaveMemoryToTheOthers() throws Exception {
-    DnsServer server = server(ServerLimits.DEFAULT.withBytes(100_000, 1 << 20, 65535), ECHO);
-    for (int i = 0; i < 60; i++) {
-      Socket slow = tcp(server);
-      slow.getOutputStream().write(new byte[] {(byte) (60_000 >> 8), (byte) 60_000});
-      slow.getOutputStream().write(new byte[600]);
+  void whoFillsTheMemoryWithUnfinishedMessagesLosesThemToOthers() throws Exception {
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT.withBytes(600_000, 1 << 20, 65535).withTimes(LONG, LONG, LONG),
+            ECHO);
+    for (int i = 0; i < 101; i++) {
+      sendUnfinished(tcpFrom("127.0.0.2", server), 2_000);
     }
+    await().until(() -> server.count(ServerEvent.UNFINISHED_CLOSED) == 1);
 
-    await().until(() -> server.count(ServerEvent.OVERLOADED) > 0);
+    assertThat(exchange(tcp(server), query(1, 65_000))).hasSize(65_000);
+  }
 
-    assertThat(exchange(tcp(server), query(1, 500))).hasSize(500);
-    DatagramSocket udp = udp(server);
-    send(udp, query(2, 5_000));
-    assertThat(receive(udp)).isEqualTo(answer(query(2, 5_000)));
+  @ParameterizedTest
+  @CsvSource({"100, 30", "10000, 6"})
+  void oneAddressLeavesAQuarterOfTheMessagesAndOfTheirBytes(int length, int share)
+      throws Exception {
+    CountDownLatch release = new CountDownLatch(1);
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT.withCounts(10, 40, 100).withBytes(80_000, 1 << 20, 65535),
+            (message, exchange) -> {
+              if (exchange.client().address().equals(InetAddress.ofLiteral("127.0.0.2"))) {
+                release.await();
+              }
+              exchange.answer(answer(message));
+            });
+    Socket greedy = tcpFrom("127.0.0.2", server);
+    for (int id = 0; id < 50; id++) {
+      send(greedy, query(id, length));
+    }
+    await().until(() -> server.count(ServerEvent.OVERLOADED) == 50 - share);
+
+    assertThat(exchange(tcp(server), query(1, length))).isEqualTo(answer(query(1, length)));
+    release.countDown();
   }
 
   @Test
@@ -461,7 +481,7 @@ class DnsServerTest {
     CountDownLatch release = new CountDownLatch(1);
     DnsServer server =
         server(
-            ServerLimits.DEFAULT.withBytes(5_000, 1 << 20, 65535),
+            ServerLimits.DEFAULT.withBytes(6_667, 1 << 20, 65535),
             (message, exchange) -> {
               if (message.length == 5_000) {
                 release.await();
@@ -644,6 +664,22 @@ class DnsServerTest {
     socket.setSoTimeout(Math.toIntExact(LONG.toMillis()));
     open.add(socket);
     return socket;
+  }
+
+  private Socket tcpFrom(String address, DnsServer server) throws IOException {
+    Socket socket = new Socket();
+    open.add(socket);
+    socket.setSoTimeout(Math.toIntExact(LONG.toMillis()));
+    socket.bind(new InetSocketAddress(address, 0));
+    socket.connect(server.address());
+    return socket;
+  }
+
+  /** All of a message but for its last byte. */
+  private static void sendUnfinished(Socket socket, int length) throws IOException {
+    socket
+        .getOutputStream()
+        .write(ByteBuffer.allocate(length + 1).putShort((short) length).array());
   }
 
   private DatagramSocket udp(DnsServer server) throws IOException {

@@ -7,9 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Who opens connections without end takes places from itself alone. */
-class DisplacementTest {
-  private record Connection(InetAddress from, boolean mayGo, int unreadBytes, long lastActive)
-      implements Displacement.Held {}
+class ConnectionsTest {
+  private record Connection(InetAddress from, boolean isIdle, int unreadBytes, long lastActive)
+      implements Connections.Held {
+    @Override
+    public Network network() {
+      return Network.of(from);
+    }
+  }
 
   private static Connection silent(String from, long since) {
     return new Connection(InetAddress.ofLiteral(from), true, 0, System.nanoTime() - since);
@@ -24,8 +29,14 @@ class DisplacementTest {
     return new Connection(InetAddress.ofLiteral(from), false, bytes, System.nanoTime());
   }
 
+  private static Connections<Connection> of(Connection... held) {
+    Connections<Connection> all = new Connections<>();
+    List.of(held).forEach(all::add);
+    return all;
+  }
+
   private static Object goneFor(String newcomer, Connection... held) {
-    return Displacement.choose(List.of(held), InetAddress.ofLiteral(newcomer)).orElse(null);
+    return of(held).displacedBy(Network.of(InetAddress.ofLiteral(newcomer))).orElse(null);
   }
 
   @Test
@@ -64,11 +75,11 @@ class DisplacementTest {
   }
 
   @Test
-  void aConnectionWhoseAnswerIsBeingMadeStays() {
+  void aConnectionWhoseAnswerIsBeingMadeGoesLast() {
     Connection silent = silent("192.0.2.1", 1);
 
     assertThat(goneFor("192.0.2.9", busy("192.0.2.1"), silent)).isEqualTo(silent);
-    assertThat(goneFor("192.0.2.9", busy("192.0.2.1"), busy("192.0.2.1"))).isNull();
+    assertThat(goneFor("192.0.2.9", busy("192.0.2.1"), busy("192.0.2.1"))).isNotNull();
   }
 
   @Test
@@ -76,11 +87,10 @@ class DisplacementTest {
     Connection worst = unread("192.0.2.1", 300);
 
     assertThat(
-            Displacement.mostUnread(
-                List.of(
-                    unread("192.0.2.2", 400), unread("192.0.2.1", 200), worst, silent("::1", 1))))
+            of(unread("192.0.2.2", 400), unread("192.0.2.1", 200), worst, silent("::1", 1))
+                .withMost(Connection::unreadBytes))
         .contains(worst);
-    assertThat(Displacement.mostUnread(List.of(silent("192.0.2.1", 1)))).isEmpty();
+    assertThat(of(silent("192.0.2.1", 1)).withMost(Connection::unreadBytes)).isEmpty();
   }
 
   @Test

@@ -1,0 +1,91 @@
+package dev.zonekeeper.dns.net;
+
+import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingInt;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/**
+ * The TCP connections of a port, and which goes when there is no room for more, or no memory: one
+ * of the {@link Network} that holds the most. So who takes without end takes from itself alone, and
+ * the others keep what they have. Thread-safe.
+ */
+final class Connections<T extends Connections.Held> {
+
+  /** A connection that is there. */
+  interface Held {
+    Network network();
+
+    /** Whether nothing that has come in whole waits for an answer, and no answer to be read. */
+    boolean isIdle();
+
+    /** When a message or an answer last passed, by {@link System#nanoTime}. */
+    long lastActive();
+  }
+
+  private final Map<Network, Set<T>> networks = new HashMap<>();
+  private int size;
+
+  synchronized void add(T connection) {
+    networks.computeIfAbsent(connection.network(), _ -> new HashSet<>()).add(connection);
+    size++;
+  }
+
+  /** If it is still there. */
+  synchronized void remove(T connection) {
+    Set<T> own = networks.get(connection.network());
+    if (own != null && own.remove(connection)) {
+      size--;
+      if (own.isEmpty()) {
+        networks.remove(connection.network());
+      }
+    }
+  }
+
+  synchronized int size() {
+    return size;
+  }
+
+  /** A copy. */
+  synchronized List<T> all() {
+    return networks.values().stream().flatMap(Set::stream).toList();
+  }
+
+  /**
+   * Whose place a newcomer takes: of those that are idle, if there are any, the one that has been
+   * silent for longest. Nobody is displaced for a network that would then hold as many. That answer
+   * costs little, for all others wait to be accepted meanwhile.
+   *
+   * @return empty: nobody's, it has to go itself
+   */
+  synchronized Optional<T> displacedBy(Network newcomer) {
+    int own = networks.getOrDefault(newcomer, Set.of()).size();
+    long now = System.nanoTime();
+    return largest(Set::size, own + 1).stream()
+        .max(comparing(Held::isIdle).thenComparingLong(one -> now - one.lastActive()));
+  }
+
+  /** Of the network that holds the most bytes, the one with the most; empty: nobody holds any. */
+  synchronized Optional<T> withMost(ToIntFunction<T> bytes) {
+    return largest(own -> own.stream().mapToInt(bytes).sum(), 0).stream().max(comparingInt(bytes));
+  }
+
+  private Set<T> largest(ToIntFunction<Set<T>> amount, int above) {
+    Set<T> largest = Set.of();
+    int most = above;
+    for (Set<T> network : networks.values()) {
+      int its = amount.applyAsInt(network);
+      if (its > most) {
+        most = its;
+        largest = network;
+      }
+    }
+    return largest;
+  }
+}
