@@ -48,7 +48,8 @@ secondaries:
 # How many primaries, the leader counted, must hold an update before it is acknowledged. 1 to primaries.replicas.
 minInSync: 2
 
-# An agent's largest heap, in MiB: 96, and 1 for each 64 zones. A change restarts the pods.
+# An agent's heap, in MiB: 96, and 1 for each 64 zones. While clients go to several limits at once it may take 128
+# more. A change restarts the pods.
 heapMiB: 128
 
 # More options for the agents' java, with spaces between them, such as -XX:MaxMetaspaceSize=96m; none for another

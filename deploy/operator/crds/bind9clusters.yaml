@@ -312,7 +312,7 @@ spec:
                       type: string
                     type: object
                   heapMiB:
-                    description: "An agent's largest heap, in MiB: 96, and 1 for each 64 zones. Not set: 128."
+                    description: "An agent's heap without its reserve, in MiB: 96, and 1 for each 64 zones. Not set: 128."
                     maximum: 65536
                     minimum: 96
                     type: integer

@@ -16,6 +16,7 @@ import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
+import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ final class NewZones {
   }
 
   private List<CatalogZone> missing(Catalog now, Wish wish) {
-    int most = ZoneMemory.mostZones(Runtime.getRuntime().maxMemory());
+    int most = ZoneMemory.mostZones(Heap.planned());
     List<CatalogZone> missing = new ArrayList<>();
     for (ClusterFile.Zone zone : wish.file().zones()) {
       if (zone.name().equals(ZoneSpec.CATALOG)) {

@@ -273,6 +273,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("lease-watch", lease::watch);
     threads.start("named-watch", () -> named.watch(follow::isUnheeded));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
+    threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("growth-watch", growth::watch);
     threads.start("wakefulness", wakefulness::watch);

@@ -111,6 +111,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("lease-watch", lease::watch);
     threads.start("named-watch", () -> named.watch(follow::isUnheeded));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
+    threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("cluster-watch", () -> parts.cluster().run(member::configure));
     threads.start("cluster-keys-watch", () -> parts.followClusterKeys(member::refresh));

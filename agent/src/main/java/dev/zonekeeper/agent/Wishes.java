@@ -11,6 +11,7 @@ import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
 import dev.zonekeeper.cluster.status.ClusterFileStatus;
 import dev.zonekeeper.core.MemberId;
+import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -231,7 +232,7 @@ final class Wishes {
             .filter(wish::isFor)
             .map(zone -> zone.zone().toString(true))
             .collect(Collectors.toSet());
-    long most = ZoneMemory.mostRights(Runtime.getRuntime().maxMemory());
+    long most = ZoneMemory.mostRights(Heap.planned());
     if (wish.numberOfRights() > most) {
       catalog.become(now, now.with(someRights(now, wish, _ -> true)));
       throw new NotMeant(

@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
+import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -84,7 +85,9 @@ public final class MemberStart {
       }
     }
     List<String> command = new ArrayList<>(agentCommand);
-    command.add(1, "-Xmx" + ZoneMemory.heapMib(folder.inForce().zones().size()) + "m");
+    int heap = ZoneMemory.heapMib(folder.inForce().zones().size());
+    command.add(1, "-Xmx" + (heap + ZoneMemory.RESERVE_MIB) + "m");
+    command.add(1, "-D" + Heap.RESERVE + "=" + ZoneMemory.RESERVE_MIB);
     for (ClusterFolder.MemberFolder member : down) {
       started.put(member.member(), new MemberProcess(member).start(command));
     }

@@ -2,6 +2,7 @@ package dev.zonekeeper.e2e;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Random;
 
 /** What a client does that means harm, at one address. Its random numbers can be had again. */
 final class Abuse implements AutoCloseable {
+  private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("127.0.0.2");
   private static final int HEADER = 12;
   private static final int LARGEST = 65_535;
 
@@ -58,9 +60,24 @@ final class Abuse implements AutoCloseable {
     }
   }
 
+  /** So many connections from an address that nobody else has, each with so much of a message. */
+  void fromElsewhere(InetSocketAddress door, int connections, int octets) {
+    for (int i = 0; i < connections; i++) {
+      try {
+        connect(door, ELSEWHERE).getOutputStream().write(framed(new byte[60_000]), 0, octets);
+      } catch (IOException e) {
+        // as above
+      }
+    }
+  }
+
   private Socket connect(InetSocketAddress door) {
+    return connect(door, null);
+  }
+
+  private Socket connect(InetSocketAddress door, InetAddress from) {
     try {
-      Socket socket = new Socket(door.getAddress(), door.getPort());
+      Socket socket = new Socket(door.getAddress(), door.getPort(), from, 0);
       open.add(socket);
       return socket;
     } catch (IOException e) {

@@ -81,6 +81,40 @@ final class AbuseTest {
     assertThat(cluster.status().epoch()).as("epoch, seed %d", seed).isEqualTo(before.epoch());
   }
 
+  @Test
+  void one_address_that_takes_all_connections_and_their_memory_keeps_nobody_else_out() {
+    LocalCluster cluster = EXTENSION.cluster();
+    ClusterStatus status = cluster.status();
+    UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
+    ClusterStatus.Member leader = status.member(status.leader());
+    Record large = record("long." + LocalCluster.ZONE, 65_280, new byte[60_000]);
+
+    try (Abuse abuse = new Abuse(key, 0)) {
+      abuse.fromElsewhere(leader.dnsAddress(), 1_600, 0);
+      await("there are as many as fit into the heap")
+          .atMost(OVER)
+          .until(() -> events(leader, "connection_refused") > 0);
+      assertThat(Updates.sendOverTcp(leader.dnsAddress(), Updates.add(key, large)))
+          .isEqualTo("NOERROR");
+    }
+    try (Abuse abuse = new Abuse(key, 0)) {
+      awaitNothingLeft(leader);
+      for (String member : status.inSync()) {
+        abuse.fromElsewhere(status.member(member).dnsAddress(), 220, 33_000);
+        abuse.fromElsewhere(cluster.agent(member).peer(), 220, 33_000);
+      }
+      assertThat(
+              Updates.sendOverTcp(
+                  leader.dnsAddress(), Updates.replace(key, LocalCluster.ZONE, large)))
+          .isEqualTo("NOERROR");
+      assertThat(events(leader, "unfinished_closed")).isPositive();
+    }
+  }
+
+  private static double events(ClusterStatus.Member member, String event) {
+    return Metrics.of(member).sum("zonekeeper_server_events_total", "event=\"" + event + "\"");
+  }
+
   /** named would work on it for so long that the clients of other zones give up. */
   @Test
   void an_update_that_changes_too_many_records_at_once_is_refused_and_changes_nothing() {

@@ -86,11 +86,12 @@ public final class Batches implements Updates {
     this.rewrites = rewrites;
     this.replies = new Replies(keys, clock);
     this.strangers = new Strangers(strangers, commits, replies);
-    this.safeguards = new Safeguards(zones, this.named, hasRights, replies, onRefused);
+    NamedZones asked = new FewQuestions(zones);
+    this.safeguards = new Safeguards(asked, this.named, hasRights, replies, onRefused);
     this.judge =
         new Judge(
             this::toNamed,
-            new SoaUpdates(this::toNamed, zones, clock),
+            new SoaUpdates(this::toNamed, asked, clock),
             safeguards,
             refusals,
             rewrites,

@@ -1,5 +1,7 @@
 package dev.zonekeeper.agent.commit;
 
+import dev.zonekeeper.dns.net.Heap;
+
 /**
  * The memory that remembered changes of all zones may take together: a client with large records
  * must not take that of the others.
@@ -16,7 +18,7 @@ public final class Room {
 
   /** As much as this process can spare. */
   public static Room ofHeap() {
-    return new Room(Runtime.getRuntime().maxMemory() / PART);
+    return new Room(Heap.planned() / PART);
   }
 
   /** Takes some, if there is as much. */

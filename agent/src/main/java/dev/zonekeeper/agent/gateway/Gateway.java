@@ -386,10 +386,11 @@ public final class Gateway {
       } else {
         seat.takeForQuery(exchange.client().address());
       }
+      Optional<Name> key = keyOf(request, query);
       answer =
           transfer
-              ? transfers.take(message, query, keyOf(request, query), exchange, origin)
-              : queries.take(message, query, origin);
+              ? transfers.take(message, query, key, exchange, origin)
+              : queries.take(message, query, QueryPath.Asker.of(key, exchange), origin);
     } catch (WaitingRoom.NoRoomException e) {
       answer = Answer.notTaken(e.getMessage());
     }

@@ -6,9 +6,12 @@ import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.net.DnsPool;
+import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import dev.zonekeeper.dns.net.ServerLimits;
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,6 +40,15 @@ final class QueryPath {
     }
   }
 
+  /** A key of ours, or else an address. */
+  record Asker(Optional<Name> key, Optional<InetAddress> address) {
+    static Asker of(Optional<Name> key, Exchange exchange) {
+      return new Asker(key, Optional.of(exchange.client().address()).filter(_ -> key.isEmpty()));
+    }
+  }
+
+  private record AskerOfZone(Asker asker, Optional<Name> zone) {}
+
   private interface Try {
     Answer run() throws NotSentException, InterruptedException;
   }
@@ -47,7 +59,14 @@ final class QueryPath {
   private final DnsPool named;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
-  private final Admission admission;
+  private final Shares<Asker> atNamed;
+
+  /**
+   * Before {@link #forwarded}: one's queries wait among themselves, whatever zones they are about.
+   */
+  private final Shares<AskerOfZone> ofAskersOfZones;
+
+  private final Shares<Asker> ofAskers;
 
   /**
    * By zone. Each may get 64 KiB, and the leader closes a connection on which too much is unread,
@@ -71,16 +90,20 @@ final class QueryPath {
     this.named = named;
     this.settings = settings;
     this.counters = counters;
-    this.admission =
-        new Admission(settings.queriesInFlight(), settings.queue(), settings.queueBytes());
-    this.forwarded =
-        new Shares<>(
-            settings.queriesInFlight(), settings.queue(), settings.queue(), settings.queueBytes());
-    counters.watch(admission, GatewayCounters.Kind.QUERY);
+    int most = settings.queriesInFlight();
+    int waiting = settings.queue();
+    long bytes = settings.queueBytes();
+    int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
+    this.atNamed = new Shares<>(most, waiting, waiting, bytes);
+    this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
+    this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
+    this.forwarded = new Shares<>(most, waiting, waiting, bytes);
+    counters.watch(atNamed, GatewayCounters.Kind.QUERY);
   }
 
   /** Takes a query to the leader and returns what its client is to be told. */
-  Answer take(byte[] message, Peek.Readable query, Origin origin) throws InterruptedException {
+  Answer take(byte[] message, Peek.Readable query, Asker asker, Origin origin)
+      throws InterruptedException {
     return route.take(
         origin,
         new LeaderRoute.Attempt() {
@@ -88,13 +111,13 @@ final class QueryPath {
 
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
-            return again(() -> ask(message, query, view));
+            return again(() -> ask(message, query, asker, view));
           }
 
           @Override
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
-            return again(() -> forward(message, query, leader));
+            return again(() -> forward(message, query, asker, leader));
           }
 
           // A query that ends each named that gets it must not be taken from one to the next.
@@ -112,10 +135,10 @@ final class QueryPath {
         });
   }
 
-  private Answer ask(byte[] message, Peek.Readable query, Leadership.Here view)
+  private Answer ask(byte[] message, Peek.Readable query, Asker asker, Leadership.Here view)
       throws NotSentException, InterruptedException {
     byte[] answer;
-    try (var _ = admission.enter(message.length)) {
+    try (var _ = atNamed.enter(asker, message.length)) {
       answer = named.exchange(message, settings.namedTimeout());
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
@@ -164,12 +187,15 @@ final class QueryPath {
     }
   }
 
-  private Answer forward(byte[] message, Peek.Readable query, DnsPool leader)
+  private Answer forward(byte[] message, Peek.Readable query, Asker asker, DnsPool leader)
       throws NotSentException, InterruptedException {
     counters.forwarded();
     byte[] answer;
-    try (var _ =
-        forwarded.enter(zones.of(query.name()), 1, message.length, settings.namedTimeout())) {
+    Optional<Name> zone = zones.of(query.name());
+    Duration atMost = settings.namedTimeout();
+    try (var _ = ofAskersOfZones.enter(new AskerOfZone(asker, zone), 1, message.length, atMost);
+        var _ = ofAskers.enter(asker, 1, message.length, atMost);
+        var _ = forwarded.enter(zone, 1, message.length, atMost)) {
       answer = leader.exchange(message, settings.forwardTimeout());
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());

@@ -14,8 +14,8 @@ import org.xbill.DNS.Name;
 
 /**
  * Seats for the messages that a gateway has under way, whichever port they came in at and whatever
- * they wait for. Each has a thread, some 5 KB: all together take half of the smallest heap, and are
- * fewer than a port handles, so members still hear each other.
+ * they wait for. Each has a thread, some 8 KB: all together take half of the heap's reserve, and
+ * are fewer than a port handles, so members still hear each other.
  *
  * <p>A key may have three times as many as it leaves free, and so may an address of what no key of
  * ours has signed. To tell whose a message is takes a signature's time, so the first few are not
@@ -50,8 +50,7 @@ final class WaitingRoom {
 
   /**
    * Of one key's long messages that are under way, and twice as many of all: the server has four
-   * times as many for all messages, and closes connections when they are taken, those of members
-   * too.
+   * times as many for all messages, and refuses others when they are taken, those of members too.
    */
   private static final int MOST_OCTETS_OF_A_KEY = ServerLimits.DEFAULT.inFlightBytes() / 4;
 

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.net.ServerLimits;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -238,6 +239,52 @@ class GatewayQueryTest {
     await().until(() -> leader.clients.messagesInFlight() == 20);
 
     assertThat(rcode(client.ask(query(99, HOST, Type.A).toWire()))).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void theQueriesOfOneKeyWaitAmongThemselves() throws Exception {
+    Member leader = scene.leader(patient().withBounds(6, 100));
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getQuestion().getType() == Type.A) {
+        exchange.answer(noError(message));
+      }
+    });
+    Client greedy = scene.tcp(leader);
+    for (int id = 0; id < 30; id++) {
+      greedy.send(Scene.signed(query(id, HOST, Type.TXT)));
+    }
+    await()
+        .until(
+            () -> leader.clients.messagesInFlight() == 30 && leader.named.received().size() == 6);
+
+    byte[] answer = scene.tcp(leader).ask(Scene.signed(query(99, HOST, Type.A), Scene.OTHER_KEY));
+
+    assertThat(rcode(answer)).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void whoAsksMuchAboutTheZoneOfAnotherIsNotAheadOfItWithAll() throws Exception {
+    Member leader = scene.leader(patient());
+    Member standby = scene.standby(patient().withBounds(6, 100), leader);
+    Semaphore answers = new Semaphore(0);
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getQuestion().getType() != Type.A) {
+        answers.acquire();
+      }
+      exchange.answer(noError(message));
+    });
+    Client greedy = scene.tcp(standby);
+    for (int id = 0; id < 100; id++) {
+      greedy.send(Scene.signed(query(id, HOST, Type.TXT)));
+    }
+    await().until(() -> standby.clients.messagesInFlight() == 100 && answers.getQueueLength() == 6);
+    Client other = scene.tcp(standby);
+    other.send(Scene.signed(query(999, HOST, Type.A), Scene.OTHER_KEY));
+    await().until(() -> standby.clients.messagesInFlight() == 101);
+
+    answers.release(50);
+
+    assertThat(rcode(other.receive())).isEqualTo(Rcode.NOERROR);
   }
 
   private static void assertTruncated(byte[] bytes) {

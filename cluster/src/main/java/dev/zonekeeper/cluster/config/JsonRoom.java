@@ -3,6 +3,7 @@ package dev.zonekeeper.cluster.config;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
  * @param heap in bytes
  */
 record JsonRoom(long heap) {
-  static final JsonRoom OF_THIS_PROCESS = new JsonRoom(Runtime.getRuntime().maxMemory());
+  static final JsonRoom OF_THIS_PROCESS = new JsonRoom(Heap.planned());
 
   private static final int HEAP_PER_BYTE = 16;
 

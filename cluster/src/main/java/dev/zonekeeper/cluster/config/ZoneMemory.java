@@ -1,7 +1,12 @@
 package dev.zonekeeper.cluster.config;
 
+import dev.zonekeeper.dns.net.Heap;
+
 /** How much memory an agent needs for its zones. It gets that when it is started, and no more. */
 public final class ZoneMemory {
+  /** What an agent gets beyond {@link #heapMib}, in MiB: see {@link Heap}. */
+  public static final int RESERVE_MIB = 128;
+
   /** With room for zones that are added later. */
   private static final int LEAST_HEAP_MIB = 96;
 
@@ -26,7 +31,7 @@ public final class ZoneMemory {
   /**
    * How many zones an agent can have: some 2,000 more than it was started for.
    *
-   * @param maxMemory that of its {@link Runtime}, in bytes: the heap but for a thirtieth, which the
+   * @param maxMemory its {@link Heap#planned}, in bytes: the heap but for a thirtieth, which the
    *     serial collector keeps free
    */
   public static int mostZones(long maxMemory) {

@@ -42,9 +42,9 @@ public record ServerLimits(
    */
   public static final ServerLimits DEFAULT =
       new ServerLimits(
-          (int) Math.min(10_000, Runtime.getRuntime().maxMemory() / (64 << 10)),
+          (int) Math.min(10_000, Heap.planned() / (64 << 10)),
           12_000,
-          (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 6),
+          (int) Math.min(64 << 20, Heap.planned() / 6),
           200,
           128 << 10,
           Duration.ofSeconds(30),

@@ -159,7 +159,7 @@ public record Bind9ClusterSpec(
       @Min(96)
           @Max(65536)
           @JsonPropertyDescription(
-              "An agent's largest heap, in MiB: 96, and 1 for each 64 zones. Not set: 128.")
+              "An agent's heap without its reserve, in MiB: 96, and 1 for each 64 zones. Not set: 128.")
           Integer heapMiB,
       @JsonPropertyDescription("More options for the agents' java, with spaces between them.")
           String javaOptions,

@@ -1,0 +1,65 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.net.NotSentException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
+
+/**
+ * Lets few questions be at {@code named} at a time; the others wait in turn. One key can have
+ * updates of a thousand zones under way, made-up ones too, and what does not fit into named's
+ * socket is dropped, whoever's it is.
+ */
+final class FewQuestions implements NamedZones {
+  static final int AT_ONCE = 32;
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
+  private final NamedZones zones;
+  private final Semaphore places = new Semaphore(AT_ONCE, true);
+
+  FewQuestions(NamedZones zones) {
+    this.zones = zones;
+  }
+
+  @Override
+  public Optional<SOARecord> soa(Name zone) throws IOException, InterruptedException {
+    takePlace();
+    try {
+      return zones.soa(zone);
+    } finally {
+      places.release();
+    }
+  }
+
+  @Override
+  public Optional<byte[]> at(Name zone, Name owner, int type)
+      throws IOException, InterruptedException {
+    takePlace();
+    try {
+      return zones.at(zone, owner, type);
+    } finally {
+      places.release();
+    }
+  }
+
+  @Override
+  public long octets(Name zone) {
+    return zones.octets(zone);
+  }
+
+  @Override
+  public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
+    zones.transfer(zone, onMessage);
+  }
+
+  private void takePlace() throws NotSentException, InterruptedException {
+    if (!places.tryAcquire(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new NotSentException("named took no more questions for " + LONGEST_WAIT);
+    }
+  }
+}
