@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import static dev.zonekeeper.dns.NamesInData.lengthWrittenOut;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,10 +29,45 @@ public final class RrsetCopies {
       Set.of(Type.A, Type.AAAA, Type.CNAME, Type.DNAME, Type.SOA, Type.OPT, 0);
 
   /** The records of one owner and type (RFC 9499 section 5). */
-  public record Rrset(Name owner, int type) implements Comparable<Rrset> {
+  public static final class Rrset implements Comparable<Rrset> {
+    private final Name owner;
+    private final int type;
+
+    /** {@link Name#compareTo} takes as long as the square of the labels, which a client chooses. */
+    private final byte[] canonical;
+
+    /** Of that owner, in whatever letters. */
+    public Rrset(Name owner, int type) {
+      this.owner = owner;
+      this.type = type;
+      this.canonical = owner.toWireCanonical();
+    }
+
+    /** As it was given. */
+    public Name owner() {
+      return owner;
+    }
+
+    /** Its number. */
+    public int type() {
+      return type;
+    }
+
     @Override
     public int compareTo(Rrset other) {
-      return type == other.type ? owner.compareTo(other.owner) : Integer.compare(type, other.type);
+      return type == other.type
+          ? Arrays.compare(canonical, other.canonical)
+          : Integer.compare(type, other.type);
+    }
+
+    @Override
+    public boolean equals(Object any) {
+      return any instanceof Rrset other && compareTo(other) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * Arrays.hashCode(canonical) + type;
     }
   }
 
@@ -119,8 +155,9 @@ public final class RrsetCopies {
   public void takeTransferred(Set<Rrset> hidden, byte[] message) {
     RecordCursor record = new RecordCursor(message);
     while (record.next() && record.section() == RecordCursor.ANSWER) {
-      Rrset rrset = new Rrset(record.owner(), record.type());
-      if (rrset.owner != null && hidden.contains(rrset)) {
+      Name owner = record.owner();
+      Rrset rrset = owner == null ? null : new Rrset(owner, record.type());
+      if (rrset != null && hidden.contains(rrset)) {
         contents.put(
             rrset, contents.get(rrset).with(lengthWrittenOut(message, record), record.form()));
       }

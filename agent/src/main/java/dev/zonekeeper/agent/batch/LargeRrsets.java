@@ -95,11 +95,12 @@ final class LargeRrsets {
 
   private boolean drawsLarge(Writer writer, List<byte[]> messages)
       throws IOException, InterruptedException {
-    RrsetCopies copies = new RrsetCopies(messages.stream().filter(LargeRrsets::isDrawn).toList());
+    List<byte[]> drawn = messages.stream().filter(LargeRrsets::isDrawn).toList();
     Name zone = writer.zone;
-    if (copies.rrsets().isEmpty() || !hasRights.test(writer.key, zone)) {
+    if (drawn.isEmpty() || !hasRights.test(writer.key, zone)) {
       return false;
     }
+    RrsetCopies copies = new RrsetCopies(drawn);
     long transferred = transfer(zone, ask(zone, copies), copies);
     return copies.octets().now() > 0 || transferred > SMALL_ZONE;
   }
