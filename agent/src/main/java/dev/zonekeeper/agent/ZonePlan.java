@@ -23,8 +23,9 @@ import org.xbill.DNS.Name;
  * query log and the options of the cluster file.
  *
  * @param ids of all zones, by name
+ * @param writers of each zone the keys that a rule names: asked for each update
  */
-record ZonePlan(Serving serving, Map<Name, String> ids) {
+record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Set<Name>> writers) {
   /**
    * Makes it.
    *
@@ -39,7 +40,12 @@ record ZonePlan(Serving serving, Map<Name, String> ids) {
     catalog.specs().stream().sorted(Comparator.comparing(ZoneSpec::zone)).forEach(zones::add);
     return new ZonePlan(
         new Serving(members, zones, keys, cluster.queryLog(), cluster.options()),
-        zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZoneSpec::id)));
+        zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZoneSpec::id)),
+        zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZonePlan::writersOf)));
+  }
+
+  private static Set<Name> writersOf(ZoneSpec zone) {
+    return zone.grants().stream().map(Grant::key).collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -95,10 +101,7 @@ record ZonePlan(Serving serving, Map<Name, String> ids) {
 
   /** Whether a rule says that the key may change something in the zone. */
   boolean hasRights(Name key, Name zone) {
-    return zones().stream()
-        .filter(spec -> spec.zone().equals(zone))
-        .flatMap(spec -> spec.grants().stream())
-        .anyMatch(grant -> grant.key().equals(key));
+    return writers.getOrDefault(zone, Set.of()).contains(key);
   }
 
   /** The ids of those zones whose name is not that of another zone in the other plan. */

@@ -40,6 +40,14 @@ public final class Batches implements Updates {
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
   private static final int AT_NAMED = 64;
 
+  private static final int QUESTIONS = 32;
+
+  /** In a line of their own: an update that is looked at stands in the other hundreds of times. */
+  private static final int QUESTIONS_FOR_SOA = 8;
+
+  /** Each made-up zone has a queue of its own, so nothing else keeps these few. */
+  static final int WITHOUT_RIGHTS = 8;
+
   private final Doubts named;
   private final Strangers strangers;
   private final Commits commits;
@@ -49,6 +57,9 @@ public final class Batches implements Updates {
   private final Replies replies;
   private final Supplier<KeyRing> keys;
   private final Clock clock;
+  private final BiPredicate<Name, Name> hasRights;
+  private final PlacesOfKeys withoutRights =
+      new PlacesOfKeys(WITHOUT_RIGHTS, "updates of zones in which it has no rights");
   private final Semaphore places = new Semaphore(AT_NAMED, true);
   private final Refusals refusals = new Refusals();
   private final LogLimit wrongSignatures =
@@ -86,12 +97,14 @@ public final class Batches implements Updates {
     this.rewrites = rewrites;
     this.replies = new Replies(keys, clock);
     this.strangers = new Strangers(strangers, commits, replies);
-    NamedZones asked = new FewQuestions(zones);
-    this.safeguards = new Safeguards(asked, this.named, hasRights, replies, onRefused);
+    this.hasRights = hasRights;
+    this.safeguards =
+        new Safeguards(
+            new FewQuestions(zones, QUESTIONS), this.named, hasRights, replies, onRefused);
     this.judge =
         new Judge(
             this::toNamed,
-            new SoaUpdates(this::toNamed, asked, clock),
+            new SoaUpdates(this::toNamed, new FewQuestions(zones, QUESTIONS_FOR_SOA), clock),
             safeguards,
             refusals,
             rewrites,
@@ -117,12 +130,22 @@ public final class Batches implements Updates {
       Thread.sleep(pause);
     }
     Name zone = update.get().zone();
-    ZoneQueue queue = enter(zone);
-    try {
-      return queue.commit(new Waiting(update.get(), timeout, progress));
-    } finally {
-      leave(zone);
+    Waiting waiting = new Waiting(update.get(), timeout, progress);
+    try (var _ = placeFor(update.get())) {
+      ZoneQueue queue = enter(zone);
+      try {
+        return queue.commit(waiting);
+      } finally {
+        leave(zone);
+      }
     }
+  }
+
+  private PlacesOfKeys.Place placeFor(ClientUpdate update)
+      throws NotSentException, InterruptedException {
+    return hasRights.test(update.key().name(), update.zone())
+        ? PlacesOfKeys.Place.NONE
+        : withoutRights.take(update);
   }
 
   private byte[] ofStranger(Request request, Duration timeout, Progress progress)

@@ -11,18 +11,17 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
 /**
- * Lets few questions be at {@code named} at a time; the others wait in turn. One key can have
- * updates of a thousand zones under way, made-up ones too, and what does not fit into named's
- * socket is dropped, whoever's it is.
+ * Lets few questions be at {@code named} at a time; the others wait in turn. What does not fit into
+ * named's socket is dropped, whoever's it is.
  */
 final class FewQuestions implements NamedZones {
-  static final int AT_ONCE = 32;
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
   private final NamedZones zones;
-  private final Semaphore places = new Semaphore(AT_ONCE, true);
+  private final Semaphore places;
 
-  FewQuestions(NamedZones zones) {
+  FewQuestions(NamedZones zones, int atOnce) {
+    this.places = new Semaphore(atOnce, true);
     this.zones = zones;
   }
 

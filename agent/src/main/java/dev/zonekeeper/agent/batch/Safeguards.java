@@ -52,6 +52,14 @@ final class Safeguards {
           "too many changes in RRsets of more than %d octets, at once or within %d minutes"
               .formatted(RrsetCopies.SMALL, LargeRrsets.PERIOD.toMinutes()));
 
+  /**
+   * Zones in which updates of one key are looked at at a time: each asks one question after
+   * another.
+   */
+  static final int LOOKS_OF_A_KEY = 8;
+
+  private final PlacesOfKeys looking =
+      new PlacesOfKeys(LOOKS_OF_A_KEY, "updates whose names have to be looked at");
   private final NamedZones zones;
   private final ZoneLooks looks;
   private final BiPredicate<Name, Name> hasRights;
@@ -97,7 +105,7 @@ final class Safeguards {
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
     DsAtNameServer ds = dsAddedBy(List.of(update));
     ExtendedError why;
-    try {
+    try (var _ = placeFor(update)) {
       if ((mayBeTooLarge || mayHaveTooManyTypes || ds.isConcerned()) && !hasRights(update)) {
         return refusalWithoutALook(update);
       }
@@ -130,6 +138,12 @@ final class Safeguards {
         .map(_ -> replies.error(update.message(), Rcode.REFUSED, NO_RIGHTS));
   }
 
+  /** One without rights has had to wait before, and must not here: others wait for its zone. */
+  private PlacesOfKeys.Place placeFor(ClientUpdate update)
+      throws NotSentException, InterruptedException {
+    return hasRights(update) ? looking.take(update) : PlacesOfKeys.Place.NONE;
+  }
+
   private boolean hasRights(ClientUpdate update) {
     return hasRights.test(update.key().name(), update.zone());
   }
@@ -149,7 +163,7 @@ final class Safeguards {
    *     at most
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
-    try {
+    try (var _ = placeFor(updates.getFirst())) {
       long now = System.nanoTime();
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);

@@ -7,21 +7,27 @@ import dev.zonekeeper.dns.Request;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 class FewQuestionsTest extends WithBatches implements NamedZones {
   private final Semaphore answers = new Semaphore(0);
 
-  @Test
-  void updatesOfManyMadeUpZonesDoNotAllAskAtOnce() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void updatesOfOneKeyInManyZonesAskFewQuestionsAtOnce(boolean hasRights) throws Exception {
     Batches asking =
         new Batches(
             gate,
@@ -29,30 +35,43 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
             this,
             commits,
             new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
-            (key, zone) -> false,
+            (key, zone) -> hasRights,
             () -> Updates.RING,
             Clock.systemUTC(),
             judged -> {},
             zone -> {});
-    List<FutureTask<byte[]>> updates = new ArrayList<>();
-    List<Thread> clients = new ArrayList<>();
+    List<Callable<?>> updates = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       Name zone = Name.fromString("zone" + i + ".invalid.");
       Update update = new Update(zone);
       update.delete(Name.fromString("a", zone));
       update.delete(Name.fromString("b", zone));
       Request request = new Request(Updates.signed(update));
-      updates.add(
-          new FutureTask<>(() -> asking.commit(request, Duration.ofMinutes(1), Updates.UNSEEN)));
-      clients.add(Thread.ofVirtual().start(updates.getLast()));
+      updates.add(() -> asking.commit(request, Duration.ofMinutes(1), Updates.UNSEEN));
     }
-    await().until(() -> clients.stream().map(Thread::getState).allMatch(Updates.WAITS::contains));
 
-    await().until(answers::getQueueLength, asked -> asked == FewQuestions.AT_ONCE);
+    assertAskAtOnce(hasRights ? Safeguards.LOOKS_OF_A_KEY : Batches.WITHOUT_RIGHTS, updates);
+  }
 
-    answers.release(100);
-    for (FutureTask<byte[]> update : updates) {
-      assertThat(update.get()).isNotEmpty();
+  @Test
+  void ofAllKeysTogetherOnlySoManyAreAtNamed() throws Exception {
+    NamedZones few = new FewQuestions(this, 3);
+
+    assertAskAtOnce(3, Collections.nCopies(10, () -> few.soa(Name.root)));
+    assertAskAtOnce(3, Collections.nCopies(10, () -> few.at(Name.root, Name.root, Type.A)));
+  }
+
+  private void assertAskAtOnce(int expected, List<Callable<?>> askers) throws Exception {
+    answers.drainPermits();
+    List<FutureTask<?>> tasks = askers.stream().<FutureTask<?>>map(FutureTask::new).toList();
+    List<Thread> threads = tasks.stream().map(Thread::startVirtualThread).toList();
+    await().until(() -> threads.stream().map(Thread::getState).allMatch(Updates.WAITS::contains));
+
+    await().until(answers::getQueueLength, asked -> asked == expected);
+
+    answers.release(10 * askers.size());
+    for (FutureTask<?> task : tasks) {
+      assertThat(task.get()).isNotNull();
     }
   }
 
@@ -63,7 +82,8 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public Optional<byte[]> at(Name zone, Name owner, int type) {
+  public Optional<byte[]> at(Name zone, Name owner, int type) throws InterruptedException {
+    answers.acquire();
     return Optional.empty();
   }
 
