@@ -16,6 +16,8 @@ import org.xbill.DNS.Name;
  */
 final class Batch implements AutoCloseable {
 
+  static final String OVERTAKEN = "the leader changed while the update waited";
+
   /** Takes it to named. */
   @FunctionalInterface
   interface Sending<T> {
@@ -43,6 +45,7 @@ final class Batch implements AutoCloseable {
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     sentAt = System.nanoTime();
     try {
+      failIfOvertaken();
       return sending.send();
     } catch (NotSentException e) {
       withdraw();
@@ -50,6 +53,15 @@ final class Batch implements AutoCloseable {
     } catch (OutcomeUnknownException e) {
       throw new OutcomeUnknownException(
           "named did not answer; the update may have been applied", e);
+    }
+  }
+
+  /** To be asked again after whatever it waits for on its way to named. */
+  void failIfOvertaken() throws NotSentException {
+    for (Progress client : clients) {
+      if (client.isOvertaken()) {
+        throw new NotSentException(OVERTAKEN);
+      }
     }
   }
 

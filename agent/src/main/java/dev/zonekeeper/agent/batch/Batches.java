@@ -104,7 +104,7 @@ public final class Batches implements Updates {
     this.judge =
         new Judge(
             this::toNamed,
-            new SoaUpdates(this::toNamed, new FewQuestions(zones, QUESTIONS_FOR_SOA), clock),
+            new FewQuestions(zones, QUESTIONS_FOR_SOA),
             safeguards,
             refusals,
             rewrites,
@@ -184,12 +184,13 @@ public final class Batches implements Updates {
         (name, queue) -> queue.clients == 1 ? null : new Queue(queue.updates, queue.clients - 1));
   }
 
-  private byte[] toNamed(byte[] message, Duration timeout)
+  private byte[] toNamed(Batch batch, byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     if (!places.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NotSentException("named took no more updates for " + timeout);
     }
     try {
+      batch.failIfOvertaken();
       return named.exchange(message, timeout);
     } finally {
       places.release();

@@ -32,8 +32,14 @@ final class Judge {
     }
   }
 
-  private final Exchanger named;
-  private final SoaUpdates soaUpdates;
+  /** As {@link Exchanger}, for the messages of a batch. */
+  interface Way {
+    byte[] exchange(Batch of, byte[] message, Duration timeout)
+        throws NotSentException, OutcomeUnknownException, InterruptedException;
+  }
+
+  private final Way way;
+  private final NamedZones zones;
   private final Safeguards safeguards;
   private final Refusals refusals;
   private final Rewrites rewrites;
@@ -44,15 +50,15 @@ final class Judge {
    * @param onJudged told of what named has taken, or refused, as one
    */
   Judge(
-      Exchanger named,
-      SoaUpdates soaUpdates,
+      Way way,
+      NamedZones zones,
       Safeguards safeguards,
       Refusals refusals,
       Rewrites rewrites,
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged) {
-    this.named = named;
-    this.soaUpdates = soaUpdates;
+    this.way = way;
+    this.zones = zones;
     this.safeguards = safeguards;
     this.refusals = refusals;
     this.rewrites = rewrites;
@@ -65,12 +71,13 @@ final class Judge {
    *
    * @return empty: nothing has happened, and they have to come again in smaller company
    */
-  Optional<Verdict> of(List<ClientUpdate> updates, Duration timeout)
+  Optional<Verdict> of(List<ClientUpdate> updates, Batch batch, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
+    Exchanger named = (message, atMost) -> way.exchange(batch, message, atMost);
     try (var _ = rewrites.meter(updates.getFirst())) {
       return updates.size() == 1
-          ? Optional.of(Verdict.of(alone(updates.getFirst(), timeout)))
-          : together(updates, timeout);
+          ? Optional.of(Verdict.of(alone(updates.getFirst(), named, timeout)))
+          : together(updates, named, timeout);
     } catch (OutcomeUnknownException e) {
       updates.forEach(safeguards::isApplied);
       throw e;
@@ -78,7 +85,7 @@ final class Judge {
   }
 
   /** The message as it is, but for a serial of the zone; named's answer as it is. */
-  private byte[] alone(ClientUpdate update, Duration timeout)
+  private byte[] alone(ClientUpdate update, Exchanger named, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     Optional<byte[]> refusal = safeguards.refusal(update);
     if (refusal.isPresent()) {
@@ -86,7 +93,7 @@ final class Judge {
     }
     byte[] answer =
         update.setsSoa()
-            ? soaUpdates.exchange(update, timeout)
+            ? new SoaUpdates(named, zones, clock).exchange(update, timeout)
             : named.exchange(update.message(), timeout);
     if (JoinedUpdate.isApplied(answer)) {
       safeguards.isApplied(update);
@@ -98,7 +105,7 @@ final class Judge {
     return answer;
   }
 
-  private Optional<Verdict> together(List<ClientUpdate> updates, Duration timeout)
+  private Optional<Verdict> together(List<ClientUpdate> updates, Exchanger named, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     if (!safeguards.mayGoTogether(updates)) {
       return Optional.empty();

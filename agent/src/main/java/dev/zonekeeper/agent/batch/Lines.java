@@ -1,7 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.TsigKey;
-import dev.zonekeeper.dns.net.NotSentException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,10 +69,8 @@ final class Lines {
     while (!lines.isEmpty()) {
       var turn = lines.pollFirstEntry();
       Line line = turn.getValue();
-      while (!line.waiting.isEmpty() && line.waiting.getFirst().isLate()) {
-        Waiting late = line.waiting.removeFirst();
-        late.failed(
-            new NotSentException("its turn at named did not come within " + late.timeout()));
+      while (!line.waiting.isEmpty() && line.waiting.getFirst().failIfTooLate()) {
+        line.waiting.removeFirst();
         size--;
       }
       if (!line.waiting.isEmpty()) {

@@ -53,9 +53,14 @@ final class Waiting {
     this.number = number;
   }
 
-  /** Whether it has waited for too long to go to named now. */
-  boolean isLate() {
-    return System.nanoTime() - since > timeout.toNanos();
+  /** Whether it has waited for too long to go to named now; its client is told so then. */
+  boolean failIfTooLate() {
+    if (System.nanoTime() - since > timeout.toNanos()) {
+      failed(new NotSentException("its turn at named did not come within " + timeout));
+    } else if (progress.isOvertaken()) {
+      failed(new NotSentException(Batch.OVERTAKEN));
+    }
+    return verdict.isDone();
   }
 
   /** How many may go to named together if this is one of them. */

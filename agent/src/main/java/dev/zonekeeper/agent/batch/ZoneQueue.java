@@ -84,7 +84,7 @@ final class ZoneQueue {
     try (var batch =
         new Batch(commits, zone, names, company.stream().map(Waiting::progress).toList())) {
       Optional<Judge.Verdict> verdict =
-          batch.send(() -> judge.of(updates, company.getFirst().timeout()));
+          batch.send(() -> judge.of(updates, batch, company.getFirst().timeout()));
       if (verdict.isEmpty()) {
         batch.withdraw();
         turn.comeAgain();

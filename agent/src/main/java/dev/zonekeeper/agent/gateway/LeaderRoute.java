@@ -124,6 +124,11 @@ final class LeaderRoute {
     return !leadership.now().equals(view);
   }
 
+  /** Whether another may have led since. The next epoch has one leader, so not if that is here. */
+  boolean isOvertaken(Leadership.Here view) {
+    return !(leadership.now() instanceof Leadership.Here now) || now.epoch() > view.epoch() + 1;
+  }
+
   private static Duration min(Duration one, Duration other) {
     return one.compareTo(other) <= 0 ? one : other;
   }

@@ -101,15 +101,23 @@ final class UpdatePath {
           var own = inAnyCase.take(writer);
           var place = places.enter(zone, own.isHeld() ? 0 : 1, octets, settings.namedTimeout())) {
         Updates.Progress progress =
-            (station, nanoTime) -> {
-              if (station == Updates.Station.NAMED) {
-                judged.run();
-                place.leave();
-                own.leave();
-                ofKey.leave();
-                ofWriter.leave();
+            new Updates.Progress() {
+              @Override
+              public void passed(Updates.Station station, long nanoTime) {
+                if (station == Updates.Station.NAMED) {
+                  judged.run();
+                  place.leave();
+                  own.leave();
+                  ofKey.leave();
+                  ofWriter.leave();
+                }
+                watch.passed(station, nanoTime);
               }
-              watch.passed(station, nanoTime);
+
+              @Override
+              public boolean isOvertaken() {
+                return route.isOvertaken(view);
+              }
             };
         return new Answer.Relayed(updates.commit(request, settings.namedTimeout(), progress));
       }

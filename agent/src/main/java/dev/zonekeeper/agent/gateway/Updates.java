@@ -34,6 +34,14 @@ public interface Updates {
      * @param nanoTime since when, by {@link System#nanoTime}
      */
     void passed(Station station, long nanoTime);
+
+    /**
+     * Whether another member may have led since it came. Its client may have been told SERVFAIL
+     * then, and have written there: this one would undo that, and must not go to named.
+     */
+    default boolean isOvertaken() {
+      return false;
+    }
   }
 
   /**

@@ -1,9 +1,13 @@
 package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.gateway.Updates.Progress;
+import dev.zonekeeper.agent.gateway.Updates.Station;
 import dev.zonekeeper.dns.Request;
+import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,18 +33,7 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void updatesOfOneKeyInManyZonesAskFewQuestionsAtOnce(boolean hasRights) throws Exception {
-    Batches asking =
-        new Batches(
-            gate,
-            gate,
-            this,
-            commits,
-            new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
-            (key, zone) -> hasRights,
-            () -> Updates.RING,
-            Clock.systemUTC(),
-            judged -> {},
-            zone -> {});
+    Batches asking = asking(hasRights);
     List<Callable<?>> updates = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       Name zone = Name.fromString("zone" + i + ".invalid.");
@@ -59,6 +53,46 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
 
     assertAskAtOnce(3, Collections.nCopies(10, () -> few.soa(Name.root)));
     assertAskAtOnce(3, Collections.nCopies(10, () -> few.at(Name.root, Name.root, Type.A)));
+  }
+
+  @Test
+  void anUpdateThatAnotherLeaderOvertakesWhileItIsLookedAtDoesNotGoToNamed() throws Exception {
+    AtomicBoolean isOvertaken = new AtomicBoolean();
+    Progress progress =
+        new Progress() {
+          @Override
+          public void passed(Station station, long nanoTime) {}
+
+          @Override
+          public boolean isOvertaken() {
+            return isOvertaken.get();
+          }
+        };
+    Request request = new Request(Updates.deleting("a", "b"));
+    FutureTask<byte[]> update =
+        new FutureTask<>(() -> asking(true).commit(request, Duration.ofMinutes(1), progress));
+    Thread.startVirtualThread(update);
+    await().until(answers::hasQueuedThreads);
+
+    isOvertaken.set(true);
+    answers.release(100);
+
+    assertThatThrownBy(update::get).cause().isInstanceOf(NotSentException.class);
+    assertThat(sent).isEmpty();
+  }
+
+  private Batches asking(boolean hasRights) {
+    return new Batches(
+        gate,
+        gate,
+        this,
+        commits,
+        new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
+        (key, zone) -> hasRights,
+        () -> Updates.RING,
+        Clock.systemUTC(),
+        judged -> {},
+        zone -> {});
   }
 
   private void assertAskAtOnce(int expected, List<Callable<?>> askers) throws Exception {

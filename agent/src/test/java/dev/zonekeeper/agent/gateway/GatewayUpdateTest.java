@@ -20,6 +20,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.net.ServerLimits;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -244,6 +246,31 @@ class GatewayUpdateTest {
     }
 
     assertThat(leader.named.mostWorking()).isEqualTo(5);
+  }
+
+  /** Its client may have been told SERVFAIL, and have written at the leader of epoch 2. */
+  @ParameterizedTest
+  @CsvSource({"2, NOERROR, 2", "3, SERVFAIL, 1"})
+  void anUpdateThatHasWaitedWhileAnotherMayHaveLedDoesNotGoToNamed(
+      long epoch, String rcode, int atNamed) throws Exception {
+    CountDownLatch release = new CountDownLatch(1);
+    Member leader = scene.leader(patient().withBounds(1, 1).withWriteHold(Duration.ZERO));
+    leader.named.does((message, exchange) -> {
+      release.await();
+      exchange.answer(noError(message));
+    });
+    scene.udp(leader).send(update(1).toWire());
+    await().until(() -> leader.named.working() == 1);
+    Client late = scene.udp(leader);
+    late.send(update(2).toWire());
+    var queued = leader.meters.get("zonekeeper_gateway_queued").tags("kind", "update").gauge();
+    await().until(() -> queued.value() == 1);
+
+    leader.leadership.is(new Leadership.Here(epoch));
+    release.countDown();
+
+    assertThat(Rcode.string(rcode(late.receive()))).isEqualTo(rcode);
+    assertThat(leader.named.received()).hasSize(atNamed);
   }
 
   @Test
