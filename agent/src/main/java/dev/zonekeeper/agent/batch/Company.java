@@ -2,9 +2,11 @@ package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.JoinedUpdate;
+import dev.zonekeeper.dns.NameMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedCollection;
+import java.util.Set;
 import org.xbill.DNS.Name;
 
 /**
@@ -29,6 +31,9 @@ final class Company {
    * labels below the zone together: each takes time to compare, and memory.
    */
   private static final int LABELS_LOOKED_AT = 8 * MOST;
+
+  /** One with more that goes alone anyway counts by its {@link #tops}, or nobody could pass it. */
+  private static final int MANY_LABELS = 256;
 
   /** How likely one of a batch is refused, at most: the sum over all. */
   private static final double RISK = 0.5;
@@ -61,14 +66,17 @@ final class Company {
     NamesBefore before = new NamesBefore(first.zone());
     int labels = 0;
     for (Waiting next : line) {
-      labels += labels(next.update());
+      ClientUpdate update = next.update();
+      int its = labels(update);
+      boolean isPassed = its > MANY_LABELS && goesAlone(next, refusals);
+      labels += isPassed ? update.names().size() : its;
       if (company.members.size() >= company.most || labels > LABELS_LOOKED_AT) {
         break;
       }
-      if (before.areApartFrom(next.update().names())) {
+      if (!isPassed && before.areApartFrom(update.names())) {
         company.offer(next);
       }
-      before.add(next.update().names());
+      before.add(isPassed ? tops(update) : update.names());
     }
     return company.members.isEmpty() ? List.of(line.getFirst()) : company.members;
   }
@@ -79,6 +87,16 @@ final class Company {
       labels += Math.max(1, name.labels() - update.zone().labels());
     }
     return labels;
+  }
+
+  /** Its names, or those above them that are right below the zone. */
+  private static Set<Name> tops(ClientUpdate update) {
+    Set<Name> tops = NameMap.newSet();
+    for (Name name : update.names()) {
+      int below = name.labels() - update.zone().labels() - 1;
+      tops.add(below > 0 ? new Name(name, below) : name);
+    }
+    return tops;
   }
 
   /** Whether it can have no company, or would spoil it. */

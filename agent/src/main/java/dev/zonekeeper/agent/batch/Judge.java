@@ -89,6 +89,7 @@ final class Judge {
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     Optional<byte[]> refusal = safeguards.refusal(update);
     if (refusal.isPresent()) {
+      refusals.refused(update);
       return refusal.get();
     }
     byte[] answer =

@@ -64,7 +64,7 @@ final class Refusals {
     }
   }
 
-  /** named has refused it when it came alone. */
+  /** It was refused when it came alone, by named or before. */
   synchronized void refused(ClientUpdate update) {
     Kind kind = Kind.of(update);
     if (likelihoods.containsKey(kind)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CompanyTest {
@@ -81,6 +82,24 @@ class CompanyTest {
     }
 
     assertThat(next()).containsExactly(refused);
+    assertThat(Company.of(line, true, refusals)).containsExactly(a, b);
+  }
+
+  @Test
+  void nor_does_one_with_thousands_of_labels_keep_others_from_passing() {
+    String deep = ".a".repeat(110) + ".x";
+    Waiting refused =
+        waits(
+            Updates.adding(IntStream.range(0, 40).mapToObj(i -> i + deep).toArray(String[]::new)));
+    Waiting a = waits(Updates.adding("a"));
+    waits(Updates.adding("7" + deep));
+    Waiting b = waits(Updates.removing("b"));
+    for (int i = 0; i < 20; i++) {
+      refusals.refused(refused.update());
+      refusals.taken(a.update());
+      refusals.taken(b.update());
+    }
+
     assertThat(Company.of(line, true, refusals)).containsExactly(a, b);
   }
 

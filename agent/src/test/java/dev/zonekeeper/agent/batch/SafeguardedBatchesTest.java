@@ -164,6 +164,32 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
+  @Test
+  void what_is_always_refused_before_named_no_longer_breaks_up_batches() throws Exception {
+    soa.has(List.of(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns"))));
+    Update ds = new Update(NamedFixture.ZONE);
+    ds.add(Updates.name("ns"), Type.DS, 60, "1 8 2 " + "ab".repeat(32));
+    byte[] refused = Updates.signed(ds);
+    for (int i = 0; i < 30; i++) {
+      commit(refused);
+      commit(Updates.adding("a"));
+    }
+    sent.clear();
+
+    for (FutureTask<byte[]> answer :
+        atOnce(
+            List.of(
+                Updates.adding("first"),
+                Updates.adding("a"),
+                refused,
+                Updates.adding("b"),
+                Updates.adding("c")))) {
+      answer.get();
+    }
+
+    assertThat(sent).as("the first, and all others as one").hasSize(2);
+  }
+
   /** named may apply the first after the second was checked. */
   @Test
   void no_ds_record_is_added_while_a_new_name_server_is_in_doubt() throws Exception {
