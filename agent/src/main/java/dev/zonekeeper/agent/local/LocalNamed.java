@@ -12,6 +12,7 @@ import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.Delta;
+import dev.zonekeeper.dns.Question;
 import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.TransferReader;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -126,17 +127,13 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   private byte[] ask(Name zone, Name owner, int type) throws IOException, InterruptedException {
-    Message query = Message.newQuery(Record.newRecord(owner, type, DClass.IN));
-    query.getHeader().unsetFlag(Flags.RD);
-    query.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL);
-    byte[] answer = udp.exchange(query.toWire(), ANSWER_LIMIT);
+    Question question = new Question(owner, type);
+    byte[] answer = udp.exchange(question.query(), ANSWER_LIMIT);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
     if ((!isWhole || answer.length > SHORT_ANSWER) && hasNothing(zone, owner)) {
-      query.getHeader().setFlag(Flags.QR);
-      query.getHeader().setFlag(Flags.AA);
-      return query.toWire();
+      return question.noData();
     }
-    return isWhole ? answer : pool.exchange(query.toWire(), ANSWER_LIMIT);
+    return isWhole ? answer : pool.exchange(question.query(), ANSWER_LIMIT);
   }
 
   /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */

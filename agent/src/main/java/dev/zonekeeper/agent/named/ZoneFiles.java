@@ -61,7 +61,7 @@ public final class ZoneFiles {
   private final Quarantine quarantine;
   private final JournalNotes journals;
   private volatile Map<Name, String> ids = Map.of();
-  private volatile Set<Name> maybeServed = Set.of();
+  private volatile Served maybeServed = new Served(Set.of());
 
   /** Names of files of zones that are being made, and that no catalog has yet. */
   private final Set<String> begun = ConcurrentHashMap.newKeySet();
@@ -188,26 +188,35 @@ public final class ZoneFiles {
 
   /** From now on a name means the zone with this id. */
   public void ids(Map<Name, String> now) {
-    Set<Name> either = new HashSet<>(maybeServed);
+    Set<Name> either = new HashSet<>(maybeServed.zones());
     either.addAll(now.keySet());
-    maybeServed = either;
+    maybeServed = new Served(either);
     ids = Map.copyOf(now);
   }
 
   /** named has read which zones there are, and has no others any more. */
   public void areServed() {
-    maybeServed = ids.keySet();
+    maybeServed = new Served(ids.keySet());
   }
 
   /** Whether a name belongs to a zone below the given one that named has, or may have. */
   public boolean isInZoneBelow(Name zone, Name owner) {
-    Set<Name> now = maybeServed;
-    for (Name at = owner; at.labels() > zone.labels(); at = new Name(at, 1)) {
-      if (now.contains(at)) {
+    Served now = maybeServed;
+    for (int labels = Math.min(owner.labels(), now.mostLabels());
+        labels > zone.labels();
+        labels--) {
+      if (now.zones().contains(new Name(owner, owner.labels() - labels))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** A client's name may have far more labels than any zone, and those need no look. */
+  private record Served(Set<Name> zones, int mostLabels) {
+    Served(Set<Name> zones) {
+      this(zones, zones.stream().mapToInt(Name::labels).max().orElse(0));
+    }
   }
 
   /** The zone's file: the same for equal names (RFC 4343), another for different ones. */

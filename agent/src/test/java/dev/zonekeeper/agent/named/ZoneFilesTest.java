@@ -289,6 +289,8 @@ class ZoneFilesTest {
 
     files.ids(Map.of(ZONE, "1"));
     assertThat(files.isInZoneBelow(ZONE, below)).isTrue();
+    assertThat(files.isInZoneBelow(ZONE, Name.fromString("a.b.c", below))).isTrue();
+    assertThat(files.isInZoneBelow(ZONE, Name.fromString("below.beside", ZONE))).isFalse();
 
     files.areServed();
     assertThat(files.isInZoneBelow(ZONE, below)).isFalse();
