@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.NameKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -22,9 +23,9 @@ final class Refusals {
   /**
    * @param form empty: any that is not known
    */
-  private record Kind(Name key, Name zone, OptionalInt form) {
+  private record Kind(Name key, NameKey zone, OptionalInt form) {
     static Kind of(ClientUpdate update) {
-      return new Kind(update.key().name(), update.zone(), OptionalInt.of(update.form()));
+      return new Kind(update.key().name(), new NameKey(update.zone()), OptionalInt.of(update.form()));
     }
 
     Kind unknown() {

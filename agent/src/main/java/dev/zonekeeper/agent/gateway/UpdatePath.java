@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.agent.gateway.LeaderRoute.Origin;
 import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.NameKey;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -9,7 +10,6 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.xbill.DNS.Name;
 
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
@@ -23,8 +23,8 @@ final class UpdatePath {
   /** A key has more places than it can take in one zone, so has a zone, and all have more yet. */
   private final Shares<Writer> ofWriters;
 
-  private final Shares<Optional<Name>> ofKeys;
-  private final Shares<Name> places;
+  private final Shares<Optional<NameKey>> ofKeys;
+  private final Shares<NameKey> places;
 
   /** Several keys together can take all places, and keep them for as long as their zones stand. */
   private final Allowances<Writer> inAnyCase;
@@ -33,7 +33,11 @@ final class UpdatePath {
   private final Crowd crowd;
 
   /** By the name of the key alone: of what is not signed with it few get this far. */
-  private record Writer(Name zone, Optional<Name> key) {}
+  private record Writer(NameKey zone, Optional<NameKey> key) {
+    Writer(Peek.Readable update) {
+      this(new NameKey(update.name()), update.tsigKey().map(NameKey::new));
+    }
+  }
 
   UpdatePath(
       LeaderRoute route,
@@ -77,7 +81,7 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(request, new Writer(update.name(), update.tsigKey()), view, judged);
+            return apply(request, new Writer(update), view, judged);
           }
 
           @Override
@@ -91,11 +95,11 @@ final class UpdatePath {
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)
       throws NotSentException, InterruptedException {
-    Name zone = writer.zone();
+    NameKey zone = writer.zone();
     int octets = request.message().length;
     Updates.Progress watch = counters.stations().start();
     try {
-      commits.awaitMembers(zone);
+      commits.awaitMembers(zone.name());
       try (var ofWriter = ofWriters.enter(writer, 1, octets, settings.namedTimeout());
           var ofKey = ofKeys.enter(writer.key(), 1, octets, settings.namedTimeout());
           var own = inAnyCase.take(writer);
