@@ -11,8 +11,7 @@ import org.xbill.DNS.Name;
 
 /**
  * A map for names that clients choose, in the order in which they came. A plain map may take
- * seconds for one message: see {@link NameKey}.
- * Nothing can be removed through its iterators.
+ * seconds for one message: see {@link NameKey}. Nothing can be removed through its iterators.
  */
 public final class NameMap<V> extends AbstractMap<Name, V> {
   private final Map<NameKey, V> entries = new LinkedHashMap<>();

@@ -119,12 +119,14 @@ public final class Replies {
 
   /**
    * "Ask again over TCP": TC set, no records (RFC 2181 section 9), signed if the request's TSIG
-   * verifies. For answers that do not fit the client's UDP limit.
+   * verifies. It has the RCODE of the whole answer: some clients take that and do not ask again.
    *
+   * @param whole the answer that does not fit the client's UDP limit; at least a header
    * @throws IllegalArgumentException the request is shorter than a header
    */
-  public byte[] truncated(byte[] request) {
-    return answer(request, Rcode.NOERROR, TC, new byte[0]);
+  public byte[] truncated(byte[] request, byte[] whole) {
+    int rcode = (int) (ttlOfOpt(whole) >>> 24) << 4 | Wire.rcode(whole);
+    return answer(request, rcode, TC, new byte[0]);
   }
 
   /** The unsigned answer "done" to a readable request without EDNS. */
@@ -162,7 +164,7 @@ public final class Replies {
       sink.bytes(new byte[1])
           .u16(Type.OPT)
           .u16(OUR_UDP_SIZE)
-          .u32((long) rcode >>> 4 << 24 | dnssecOk(request))
+          .u32((long) rcode >>> 4 << 24 | (ttlOfOpt(request) & DO)) // RFC 3225 section 3
           .u16(ednsOptions.length)
           .bytes(ednsOptions);
     }
@@ -180,12 +182,12 @@ public final class Replies {
     answer[3] = (byte) ((request[3] & CD) | (rcode & 0xF));
   }
 
-  /** The DO bit is copied (RFC 3225 section 3). */
-  private static long dnssecOk(byte[] request) {
-    RecordCursor cursor = new RecordCursor(request);
+  /** The upper bits of the RCODE, the version, and flags (RFC 6891 section 6.1.3); 0 without. */
+  private static long ttlOfOpt(byte[] message) {
+    RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       if (cursor.type() == Type.OPT) {
-        return cursor.ttl() & DO;
+        return cursor.ttl();
       }
     }
     return 0;

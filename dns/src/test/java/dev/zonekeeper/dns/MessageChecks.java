@@ -176,7 +176,7 @@ final class MessageChecks {
     for (int rcode : new int[] {Rcode.FORMERR, Rcode.SERVFAIL, Rcode.NOTAUTH, Rcode.BADVERS}) {
       assertAnswer(replies.error(bytes, rcode, WHY));
     }
-    assertAnswer(replies.truncated(bytes));
+    assertAnswer(replies.truncated(bytes, bytes));
   }
 
   private void assertAnswer(byte[] answer) throws IOException {

@@ -138,7 +138,8 @@ class RepliesTest {
 
   @Test
   void truncated_says_tc_and_is_signed() throws IOException {
-    byte[] answer = replies.truncated(signedAt(Samples.AT_NOON, Samples.KEY));
+    byte[] request = signedAt(Samples.AT_NOON, Samples.KEY);
+    byte[] answer = replies.truncated(request, Replies.noError(request));
 
     Message parsed = new Message(answer);
     assertThat(parsed.getHeader().getFlag(Flags.TC)).isTrue();

@@ -25,7 +25,8 @@ final class Refusals {
    */
   private record Kind(Name key, NameKey zone, OptionalInt form) {
     static Kind of(ClientUpdate update) {
-      return new Kind(update.key().name(), new NameKey(update.zone()), OptionalInt.of(update.form()));
+      return new Kind(
+          update.key().name(), new NameKey(update.zone()), OptionalInt.of(update.form()));
     }
 
     Kind unknown() {

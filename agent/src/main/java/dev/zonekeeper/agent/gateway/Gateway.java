@@ -409,7 +409,7 @@ public final class Gateway {
         if (!fits) {
           counters.truncated();
         }
-        exchange.answer(fits ? relayed.bytes() : replies.truncated(message));
+        exchange.answer(fits ? relayed.bytes() : replies.truncated(message, relayed.bytes()));
       }
       case Answer.Failed failed -> {
         counters.failure(failed.effect());

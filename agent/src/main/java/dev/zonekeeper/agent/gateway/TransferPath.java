@@ -222,7 +222,7 @@ final class TransferPath {
         gate.await(progress.serial().getAsLong());
       }
       if (!more || !exchange.tcp()) {
-        answer = new Answer.Relayed(more ? replies.truncated(message) : part);
+        answer = new Answer.Relayed(more ? replies.truncated(message, part) : part);
         return false; // its place is free before the client has read that
       }
       begun = true;

@@ -32,8 +32,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NULLRecord;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -63,6 +66,27 @@ class GatewayUpdateTest {
 
     assertThat(leader.named.received()).first().isEqualTo(sent);
     assertThat(leader.commits.applied(ZONE)).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {Rcode.NOERROR, Rcode.NXDOMAIN, Rcode.REFUSED, Rcode.BADVERS})
+  void anAnswerThatIsTruncatedKeepsItsRcode(int rcode) throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does((message, exchange) -> {
+      Message answer = new Message(Wire.parse(message).getHeader().getID());
+      answer.getHeader().setFlag(Flags.QR);
+      answer.getHeader().setOpcode(Opcode.UPDATE);
+      answer.getHeader().setRcode(rcode & 0xF);
+      answer.addRecord(Wire.parse(message).getQuestion(), Section.QUESTION);
+      answer.addRecord(new NULLRecord(ZONE, DClass.IN, 0, new byte[600]), Section.ADDITIONAL);
+      answer.addRecord(new OPTRecord(1232, rcode >> 4, 0), Section.ADDITIONAL);
+      exchange.answer(answer.toWire());
+    });
+
+    Message answer = Wire.parse(scene.udp(leader).ask(withEdns(update(7), 512).toWire()));
+
+    assertThat(answer.getHeader().getFlag(Flags.TC)).isTrue();
+    assertThat(answer.getRcode()).isEqualTo(rcode);
   }
 
   @Test
