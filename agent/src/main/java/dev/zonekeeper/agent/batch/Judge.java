@@ -73,7 +73,12 @@ final class Judge {
    */
   Optional<Verdict> of(List<ClientUpdate> updates, Batch batch, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    Exchanger named = (message, atMost) -> way.exchange(batch, message, atMost);
+    Exchanger named =
+        (message, atMost) -> {
+          try (var _ = safeguards.placeAtNamed(updates)) {
+            return way.exchange(batch, message, atMost);
+          }
+        };
     try (var _ = rewrites.meter(updates.getFirst())) {
       return updates.size() == 1
           ? Optional.of(Verdict.of(alone(updates.getFirst(), named, timeout)))

@@ -36,6 +36,9 @@ final class LargeChanges {
   /** What a name has, as a rule, at most. */
   private static final int FEW = 10;
 
+  /** To change so many takes named hardly longer than to change one. */
+  private static final int LITTLE = 500;
+
   private final ZoneLooks looks;
 
   LargeChanges(ZoneLooks looks) {
@@ -78,6 +81,15 @@ final class LargeChanges {
       }
     }
     return true;
+  }
+
+  /**
+   * How many records those may change that were let through as one, up to {@link #MOST}; 0 if that
+   * is little.
+   */
+  static int work(List<ClientUpdate> updates) {
+    int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
+    return most <= LITTLE ? 0 : Math.min(most, MOST);
   }
 
   /** Whose the record is that has this number among all that the updates may change. */

@@ -38,10 +38,18 @@ final class PlacesOfKeys {
 
   /** Waits for one of its key. */
   Place take(ClientUpdate update) throws NotSentException, InterruptedException {
+    return take(update, 1);
+  }
+
+  /** Waits for so many; for none it does not wait, whoever else does. */
+  Place take(ClientUpdate update, int count) throws NotSentException, InterruptedException {
+    if (count == 0) {
+      return Place.NONE;
+    }
     Semaphore own = places.computeIfAbsent(update.key().name(), _ -> new Semaphore(each, true));
-    if (!own.tryAcquire(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+    if (!own.tryAcquire(count, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NotSentException("the key has too many " + what);
     }
-    return own::release;
+    return () -> own.release(count);
   }
 }

@@ -60,6 +60,11 @@ final class Safeguards {
 
   private final PlacesOfKeys looking =
       new PlacesOfKeys(LOOKS_OF_A_KEY, "updates whose names have to be looked at");
+
+  /** One for each record. */
+  private final PlacesOfKeys working =
+      new PlacesOfKeys(LargeChanges.MOST, "large changes under way");
+
   private final NamedZones zones;
   private final ZoneLooks looks;
   private final BiPredicate<Name, Name> hasRights;
@@ -142,6 +147,16 @@ final class Safeguards {
   private PlacesOfKeys.Place placeFor(ClientUpdate update)
       throws NotSentException, InterruptedException {
     return hasRights(update) ? looking.take(update) : PlacesOfKeys.Place.NONE;
+  }
+
+  /**
+   * Waits until those that were let through may go to named as one: large changes of one key in a
+   * few zones would take all of its threads. Without rights they change nothing.
+   */
+  PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates)
+      throws NotSentException, InterruptedException {
+    ClientUpdate first = updates.getFirst();
+    return working.take(first, hasRights(first) ? LargeChanges.work(updates) : 0);
   }
 
   private boolean hasRights(ClientUpdate update) {

@@ -1,0 +1,54 @@
+package dev.zonekeeper.agent.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+class LargeChangesTest extends WithBatches {
+  @ParameterizedTest
+  @CsvSource({"100, true, 1", "50, true, 2", "5, true, 12", "100, false, 7"})
+  void of_one_key_in_many_zones_few_are_at_named_and_small_ones_pass(
+      int rrsets, boolean rights, int atOnce) throws Exception {
+    hasRights = rights;
+    byte[] small = Updates.adding("small");
+    Semaphore answers = new Semaphore(0);
+    named =
+        (message, _) -> {
+          if (!Arrays.equals(message, small)) {
+            answers.acquire();
+          }
+          return answer(message, Rcode.NOERROR);
+        };
+    List<FutureTask<byte[]>> large = new ArrayList<>();
+    for (int zone = 0; zone < (rights ? 12 : Batches.WITHOUT_RIGHTS - 1); zone++) {
+      large.add(start(deleting(rrsets, Name.fromString("zone" + zone + ".invalid."))));
+    }
+
+    assertThat(read(start(small).get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    await().until(answers::getQueueLength, atNamed -> atNamed == atOnce);
+
+    answers.release(large.size());
+    for (FutureTask<byte[]> update : large) {
+      assertThat(read(update.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    }
+  }
+
+  private static byte[] deleting(int rrsets, Name zone) throws Exception {
+    Update update = new Update(zone);
+    for (int i = 0; i < rrsets; i++) {
+      update.delete(Name.fromString("h" + i, zone), Type.A);
+    }
+    return Updates.signed(update);
+  }
+}
