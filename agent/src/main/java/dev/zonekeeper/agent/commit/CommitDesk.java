@@ -430,6 +430,12 @@ public final class CommitDesk implements Commits {
   }
 
   @Override
+  public long namesCleared(Name zone) {
+    ZoneCommitter committer = zones.get(zone);
+    return committer == null ? 0 : committer.namesCleared();
+  }
+
+  @Override
   public String idOf(Name zone) {
     ZoneCommitter committer = zones.get(zone);
     return committer == null ? "" : committer.id();

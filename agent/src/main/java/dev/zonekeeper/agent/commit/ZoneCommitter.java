@@ -73,6 +73,11 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return serials instanceof ZoneSerials.Fixed && !isBeingMade;
   }
 
+  /** See {@link ZoneReader#namesCleared}. */
+  long namesCleared() {
+    return reader.namesCleared();
+  }
+
   /** Whether the zone is still being made. */
   void making(boolean stillMaking) {
     isBeingMade = stillMaking;

@@ -4,10 +4,12 @@ import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
+import dev.zonekeeper.dns.Delta;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -71,6 +73,8 @@ final class ZoneReader {
   /** The epoch that was found to come to its end. */
   private long askedIn;
 
+  private final AtomicLong namesCleared = new AtomicLong();
+
   ZoneReader(
       ZoneSpec spec,
       ZoneTerm term,
@@ -85,6 +89,11 @@ final class ZoneReader {
     this.updates = updates;
     this.desk = desk;
     this.readers = readers;
+  }
+
+  /** The sum of {@link Delta#namesCleared} of all that was read. */
+  long namesCleared() {
+    return namesCleared.get();
   }
 
   /** Blocks until the zone's serial is of this epoch; does nothing when it is. */
@@ -283,6 +292,7 @@ final class ZoneReader {
       return false;
     }
     if (line.take(read)) {
+      read.changes().forEach(delta -> namesCleared.addAndGet(delta.namesCleared()));
       askForNextEpoch(serial);
       readers.changed();
     }

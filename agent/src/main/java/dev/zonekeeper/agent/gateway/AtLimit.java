@@ -36,7 +36,8 @@ public final class AtLimit {
         "an update was refused that would take too much of named's time or memory, or leave a zone that it cannot load"),
     TRANSFERS("has the most zone transfers, and more are turned away"),
     SLOW_TRANSFERS("a zone transfer that was read slowly was ended, for others waited"),
-    OLD_VERSIONS("a zone transfer that was read slowly was ended, for it took named's memory");
+    OLD_VERSIONS(
+        "a zone transfer that was read slowly was ended, for it took named's memory or time");
 
     private final String words;
 

@@ -51,6 +51,9 @@ public interface Commits {
   /** Which zone of that name there is: one that is made again has another id. Empty for none. */
   String idOf(Name zone);
 
+  /** How many names the zone may have lost since this member leads it; 0 if it does not. */
+  long namesCleared(Name zone);
+
   /**
    * Blocks while too few members answer for an update of the zone to be committed, or very many
    * wait for that. To be called before an update takes a place that those of other zones may want.

@@ -135,7 +135,7 @@ public final class Gateway {
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
-    this.oldVersions = new OldVersions(isMemoryTight, counters.limits());
+    this.oldVersions = new OldVersions(isMemoryTight, commits::namesCleared, counters.limits());
     this.transfers =
         new TransferPath(
             toAsk, commits, forQueries, oldVersions, replies, settings, counters, nanoTime);

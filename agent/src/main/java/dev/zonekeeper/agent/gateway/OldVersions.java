@@ -6,16 +6,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.xbill.DNS.Name;
 
 /**
  * The versions of zones that {@code named} keeps for clients' transfers. With each it keeps every
  * later copy of each RRset that changes, until the transfer ends: a small zone can take all memory
- * that way, and the largest would be blamed. So a slow transfer is ended before that. Thread-safe.
+ * that way, and the largest would be blamed. It keeps the names that are deleted, too, and to look
+ * up one before them it passes them all. So a slow transfer is ended before either is too much.
+ * Thread-safe.
  */
 final class OldVersions {
   /** They take some 2 KB each; with another TTL for an RRset, one may take a hundred times that. */
   private static final int RECORDS_IN_ANY_CASE = 500;
+
+  /** To pass so many takes 2 ms, and one update may have 500 names looked up. */
+  private static final int MOST_NAMES_CLEARED = 5_000;
 
   /** A transfer from this member's named. */
   interface Transfer {
@@ -33,17 +39,20 @@ final class OldVersions {
     private final Optional<Name> key;
     private final Transfer transfer;
     private final AtomicLong changed = new AtomicLong();
+    private final long clearedBefore;
 
     private Held(Name zone, Optional<Name> key, Transfer transfer) {
       this.zone = zone;
       this.key = key;
       this.transfer = transfer;
+      this.clearedBefore = namesCleared.applyAsLong(zone);
     }
 
     private void fallsBehind(int records) {
-      if (changed.addAndGet(records) > RECORDS_IN_ANY_CASE
-          && transfer.waited().compareTo(TransferPath.PATIENCE) >= 0
-          && isMemoryTight.getAsBoolean()
+      long all = changed.addAndGet(records);
+      if (transfer.waited().compareTo(TransferPath.PATIENCE) >= 0
+          && (namesCleared.applyAsLong(zone) - clearedBefore > MOST_NAMES_CLEARED
+              || (all > RECORDS_IN_ANY_CASE && isMemoryTight.getAsBoolean()))
           && held.remove(this)) {
         limits.reached(AtLimit.Limit.OLD_VERSIONS, () -> Gateway.nameOf(key));
         transfer.end();
@@ -57,10 +66,15 @@ final class OldVersions {
   }
 
   private final BooleanSupplier isMemoryTight;
+  private final ToLongFunction<Name> namesCleared;
   private final AtLimit limits;
   private final Set<Held> held = ConcurrentHashMap.newKeySet();
 
-  OldVersions(BooleanSupplier isMemoryTight, AtLimit limits) {
+  /**
+   * @param namesCleared as {@link Commits#namesCleared}
+   */
+  OldVersions(BooleanSupplier isMemoryTight, ToLongFunction<Name> namesCleared, AtLimit limits) {
+    this.namesCleared = namesCleared;
     this.isMemoryTight = isMemoryTight;
     this.limits = limits;
   }

@@ -66,6 +66,11 @@ public final class FakeCommits implements Commits {
   }
 
   @Override
+  public long namesCleared(Name zone) {
+    return 0;
+  }
+
+  @Override
   public String idOf(Name zone) {
     return "1";
   }

@@ -11,8 +11,10 @@ import org.xbill.DNS.Name;
 
 /** Which transfers go on although memory is tight. */
 class OldVersionsTest implements OldVersions.Transfer {
+  private long namesCleared = 70_000;
   private final OldVersions versions =
-      new OldVersions(() -> true, new GatewayCounters(new SimpleMeterRegistry()).limits());
+      new OldVersions(
+          () -> true, _ -> namesCleared, new GatewayCounters(new SimpleMeterRegistry()).limits());
   private final OldVersions.Held held = versions.hold(ZONE, Optional.empty(), this);
   private Duration waited = Duration.ofSeconds(1);
   private int ended;
@@ -29,7 +31,19 @@ class OldVersionsTest implements OldVersions.Transfer {
   }
 
   @Test
+  void oneOfAZoneThatHasLostFewNamesSinceItBegan() {
+    namesCleared += 5_000;
+    versions.changed(ZONE, 1);
+    assertThat(ended).isZero();
+
+    namesCleared++;
+    versions.changed(ZONE, 1);
+    assertThat(ended).isOne();
+  }
+
+  @Test
   void oneWhoseClientKeepsUp() {
+    namesCleared += 10_000;
     waited = Duration.ofMillis(999);
     versions.changed(ZONE, 10_000);
     assertThat(ended).isZero();
