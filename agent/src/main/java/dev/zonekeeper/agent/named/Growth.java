@@ -27,9 +27,6 @@ public final class Growth {
   private static final Logger LOG = LoggerFactory.getLogger(Growth.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
-  /** A look at thousands of zones must not be all that the machine does. */
-  private static final int REST = 100;
-
   /** The part of the memory above which named's zones are full, and from which that is near. */
   private static final double FULL = 1 / 2.0;
 
@@ -81,12 +78,7 @@ public final class Growth {
 
   /** Looks until interrupted. */
   public void watch() throws InterruptedException {
-    while (!Thread.interrupted()) {
-      long begun = System.nanoTime();
-      look();
-      Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
-      Thread.sleep(rest.compareTo(LOOK_EVERY) > 0 ? rest : LOOK_EVERY);
-    }
+    Rounds.make(this::look, LOOK_EVERY);
   }
 
   void look() {

@@ -34,9 +34,6 @@ public final class JournalUpkeep {
   /** Octets, however large the file is: long records take a second for each MiB to be replayed. */
   public static final long MOST_GROWTH = 4 << 20;
 
-  /** A look at thousands of zones must not be all that the machine does. */
-  private static final int REST = 100;
-
   private final NameServer server;
   private final ZoneFiles files;
   private final Supplier<Set<Name>> zones;
@@ -59,15 +56,13 @@ public final class JournalUpkeep {
 
   /** Goes on until interrupted. */
   public void run() throws InterruptedException {
-    while (!Thread.interrupted()) {
-      long begun = System.nanoTime();
-      if (server.isRunning()) {
-        look();
-      }
-      Duration took = Duration.ofNanos(System.nanoTime() - begun);
-      Duration rest = took.multipliedBy(REST);
-      Thread.sleep(rest.compareTo(LOOK_EVERY) > 0 ? rest : LOOK_EVERY);
-    }
+    Rounds.make(
+        () -> {
+          if (server.isRunning()) {
+            look();
+          }
+        },
+        LOOK_EVERY);
   }
 
   /** Looks at all zones once. */
