@@ -85,10 +85,7 @@ final class TenantsTest {
     ClusterStatus.Member leader = status.member(status.leader());
     UpdateKey modest = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey greedy = UpdateKey.read(newKey("greedy", "--transfer"));
-    // More than the kernel holds for a connection.
-    atOnce(
-        IntStream.range(0, 100).boxed().toList(),
-        i -> putLarge(status, modest, "large-" + i, ZONES.getFirst()));
+    fillBeyondAConnection(status, modest, ZONES.getFirst());
     List<Wire.Tcp> unread = new ArrayList<>();
     try {
       for (int i = 0; i < 400; i++) {
@@ -106,6 +103,39 @@ final class TenantsTest {
           .isEqualTo("NOERROR");
     } finally {
       unread.forEach(Wire.Tcp::close);
+    }
+  }
+
+  /** named keeps those names for the transfer, and passes them all to look up one before them. */
+  @Test
+  void a_transfer_that_nobody_reads_is_ended_when_its_zone_has_lost_many_names() {
+    ClusterStatus status = cluster.status();
+    ClusterStatus.Member leader = status.member(status.leader());
+    UpdateKey writer = UpdateKey.read(Path.of(status.keyFile()));
+    UpdateKey slow = UpdateKey.read(newKey("slow", "--transfer"));
+    List<List<String>> names =
+        IntStream.range(0, 6_000)
+            .mapToObj(i -> "n" + i + "." + LocalCluster.ZONE)
+            .gather(Gatherers.windowFixed(1_500))
+            .toList();
+    Consumer<byte[]> write =
+        update -> assertThat(Updates.sendOverTcp(leader.dnsAddress(), update)).isEqualTo("NOERROR");
+    fillBeyondAConnection(status, writer, LocalCluster.ZONE);
+    names.forEach(some -> write.accept(Updates.addMany(writer, some, 1)));
+
+    try (var unread = new Wire.Tcp(leader.dnsAddress())) {
+      unread.send(Updates.transfer(slow, LocalCluster.ZONE));
+      assertThat(unread.receive(LocalCluster.HEALING)).isPresent();
+      names.forEach(some -> write.accept(Updates.delete(writer, some.toArray(String[]::new))));
+
+      await("the next update ends it")
+          .atMost(LocalCluster.HEALING)
+          .until(() -> {
+            write.accept(Updates.add(writer, "next." + LocalCluster.ZONE, "192.0.2.1"));
+            return Metrics.of(leader)
+                    .sum("zonekeeper_held_back", "\"old_versions\",who=\"key slow.\"")
+                == 1;
+          });
     }
   }
 
@@ -139,6 +169,12 @@ final class TenantsTest {
 
   private Path newKey(String... arguments) {
     return Path.of(cluster.zonekeeper("key add", arguments).expect(0).out().strip());
+  }
+
+  /** With more than the kernel holds for a connection. */
+  private void fillBeyondAConnection(ClusterStatus status, UpdateKey key, String zone) {
+    atOnce(
+        IntStream.range(0, 100).boxed().toList(), i -> putLarge(status, key, "large-" + i, zone));
   }
 
   private void putLarge(ClusterStatus status, UpdateKey key, String label, String zone) {
