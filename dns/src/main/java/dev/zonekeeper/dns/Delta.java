@@ -133,17 +133,6 @@ public record Delta(
     return added.stream().map(Key::inLowerCase).anyMatch(gone::contains);
   }
 
-  /** How many names lose records and get none: at most so many cease to exist. */
-  public int namesCleared() {
-    if (removed.isEmpty()) {
-      return 0;
-    }
-    Set<Name> names = NameMap.newSet();
-    removed.forEach(record -> names.add(record.getName()));
-    added.forEach(record -> names.remove(record.getName()));
-    return names.size();
-  }
-
   /** How much its records take, the SOA records not among them, without name compression. */
   public int octets() {
     return Stream.concat(removed.stream(), added.stream()).mapToInt(Delta::octets).sum();

@@ -23,14 +23,6 @@ class DeltaTest {
   }
 
   @Test
-  void a_name_is_cleared_once_and_not_if_it_gets_a_record() {
-    Record other = Samples.txt("A.example.com.", 60, "other");
-
-    assertThat(delta(1, 2, List.of(A, other, B), List.of()).namesCleared()).isEqualTo(2);
-    assertThat(delta(1, 2, List.of(A, B), List.of(other)).namesCleared()).isOne();
-  }
-
-  @Test
   void what_was_removed_and_added_again_disappears() {
     Delta net =
         Delta.condense(

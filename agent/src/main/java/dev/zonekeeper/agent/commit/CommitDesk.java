@@ -430,9 +430,9 @@ public final class CommitDesk implements Commits {
   }
 
   @Override
-  public long namesCleared(Name zone) {
+  public long namesEmptied(Name zone) {
     ZoneCommitter committer = zones.get(zone);
-    return committer == null ? 0 : committer.namesCleared();
+    return committer == null ? 0 : committer.namesEmptied();
   }
 
   @Override

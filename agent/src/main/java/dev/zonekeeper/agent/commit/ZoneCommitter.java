@@ -73,9 +73,9 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return serials instanceof ZoneSerials.Fixed && !isBeingMade;
   }
 
-  /** See {@link ZoneReader#namesCleared}. */
-  long namesCleared() {
-    return reader.namesCleared();
+  /** See {@link ZoneReader#namesEmptied}. */
+  long namesEmptied() {
+    return reader.namesEmptied();
   }
 
   /** Whether the zone is still being made. */

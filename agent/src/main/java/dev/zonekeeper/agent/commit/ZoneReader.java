@@ -4,7 +4,7 @@ import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
-import dev.zonekeeper.dns.Delta;
+import dev.zonekeeper.dns.EmptiedNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +73,7 @@ final class ZoneReader {
   /** The epoch that was found to come to its end. */
   private long askedIn;
 
-  private final AtomicLong namesCleared = new AtomicLong();
+  private final AtomicLong namesEmptied = new AtomicLong();
 
   ZoneReader(
       ZoneSpec spec,
@@ -91,9 +91,9 @@ final class ZoneReader {
     this.readers = readers;
   }
 
-  /** The sum of {@link Delta#namesCleared} of all that was read. */
-  long namesCleared() {
-    return namesCleared.get();
+  /** The sum of {@link EmptiedNames#by} of all that was read. */
+  long namesEmptied() {
+    return namesEmptied.get();
   }
 
   /** Blocks until the zone's serial is of this epoch; does nothing when it is. */
@@ -292,7 +292,7 @@ final class ZoneReader {
       return false;
     }
     if (line.take(read)) {
-      read.changes().forEach(delta -> namesCleared.addAndGet(delta.namesCleared()));
+      read.changes().forEach(delta -> namesEmptied.addAndGet(EmptiedNames.by(delta)));
       askForNextEpoch(serial);
       readers.changed();
     }

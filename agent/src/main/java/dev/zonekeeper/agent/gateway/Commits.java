@@ -52,7 +52,7 @@ public interface Commits {
   String idOf(Name zone);
 
   /** How many names the zone may have lost since this member leads it; 0 if it does not. */
-  long namesCleared(Name zone);
+  long namesEmptied(Name zone);
 
   /**
    * Blocks while too few members answer for an update of the zone to be committed, or very many

@@ -135,7 +135,7 @@ public final class Gateway {
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
-    this.oldVersions = new OldVersions(isMemoryTight, commits::namesCleared, counters.limits());
+    this.oldVersions = new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits());
     this.transfers =
         new TransferPath(
             toAsk, commits, forQueries, oldVersions, replies, settings, counters, nanoTime);
@@ -321,7 +321,9 @@ public final class Gateway {
             // named says NOERROR to anybody who deletes what is not there.
             boolean isSigned = update.tsigKey().isPresent();
             first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(message) : NONE);
-            oldVersions.changed(update.name(), isSigned ? UpdatedNames.atMost(message) : 0);
+            if (isSigned) {
+              oldVersions.changed(update.name(), message);
+            }
           } else if (keyOf(request, update).isPresent()) {
             first.answered(answer, NONE);
           } else {

@@ -1,5 +1,7 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.dns.EmptiedNames;
+import dev.zonekeeper.dns.UpdatedNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +23,7 @@ final class OldVersions {
   private static final int RECORDS_IN_ANY_CASE = 500;
 
   /** To pass so many takes 2 ms, and one update may have 500 names looked up. */
-  private static final int MOST_NAMES_CLEARED = 5_000;
+  private static final int MOST_NAMES_EMPTIED = 5_000;
 
   /** A transfer from this member's named. */
   interface Transfer {
@@ -39,19 +41,22 @@ final class OldVersions {
     private final Optional<Name> key;
     private final Transfer transfer;
     private final AtomicLong changed = new AtomicLong();
-    private final long clearedBefore;
+    private final AtomicLong emptiedUnseen = new AtomicLong();
+    private final long emptiedBefore;
 
     private Held(Name zone, Optional<Name> key, Transfer transfer) {
       this.zone = zone;
       this.key = key;
       this.transfer = transfer;
-      this.clearedBefore = namesCleared.applyAsLong(zone);
+      this.emptiedBefore = namesEmptied.applyAsLong(zone);
     }
 
-    private void fallsBehind(int records) {
+    private void fallsBehind(int records, int names) {
       long all = changed.addAndGet(records);
+      long emptied =
+          emptiedUnseen.addAndGet(names) + namesEmptied.applyAsLong(zone) - emptiedBefore;
       if (transfer.waited().compareTo(TransferPath.PATIENCE) >= 0
-          && (namesCleared.applyAsLong(zone) - clearedBefore > MOST_NAMES_CLEARED
+          && (emptied > MOST_NAMES_EMPTIED
               || (all > RECORDS_IN_ANY_CASE && isMemoryTight.getAsBoolean()))
           && held.remove(this)) {
         limits.reached(AtLimit.Limit.OLD_VERSIONS, () -> Gateway.nameOf(key));
@@ -66,15 +71,15 @@ final class OldVersions {
   }
 
   private final BooleanSupplier isMemoryTight;
-  private final ToLongFunction<Name> namesCleared;
+  private final ToLongFunction<Name> namesEmptied;
   private final AtLimit limits;
   private final Set<Held> held = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param namesCleared as {@link Commits#namesCleared}
+   * @param namesEmptied as {@link Commits#namesEmptied}
    */
-  OldVersions(BooleanSupplier isMemoryTight, ToLongFunction<Name> namesCleared, AtLimit limits) {
-    this.namesCleared = namesCleared;
+  OldVersions(BooleanSupplier isMemoryTight, ToLongFunction<Name> namesEmptied, AtLimit limits) {
+    this.namesEmptied = namesEmptied;
     this.isMemoryTight = isMemoryTight;
     this.limits = limits;
   }
@@ -90,12 +95,14 @@ final class OldVersions {
     return version;
   }
 
-  /** An update of that many records has changed the zone, or may have. */
-  void changed(Name zone, int records) {
-    if (!held.isEmpty()) {
+  /** This update has changed the zone, or may have. */
+  void changed(Name zone, byte[] update) {
+    if (held.stream().anyMatch(version -> version.zone.equals(zone))) {
+      int records = UpdatedNames.atMost(update);
+      int names = EmptiedNames.within(update);
       held.stream()
           .filter(version -> version.zone.equals(zone))
-          .forEach(version -> version.fallsBehind(records));
+          .forEach(version -> version.fallsBehind(records, names));
     }
   }
 }

@@ -66,7 +66,7 @@ public final class FakeCommits implements Commits {
   }
 
   @Override
-  public long namesCleared(Name zone) {
+  public long namesEmptied(Name zone) {
     return 0;
   }
 
