@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.operator.cluster.ClusterFiles;
 import dev.zonekeeper.operator.cluster.ClusterObjects;
 import dev.zonekeeper.operator.cluster.ClusterPlan;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ class ClusterObjectsTest {
             Serialization.unmarshal(spec, Bind9ClusterSpec.class),
             IMAGE,
             "operator");
-    ClusterObjects objects = ClusterObjects.of(plan, Optional.empty(), 0);
+    ClusterObjects objects = ClusterObjects.of(plan, new ClusterFiles(plan, _ -> null), 0);
     Map<String, JsonNode> ours = new TreeMap<>();
     Stream.concat(Stream.of(objects.clusterKey()), objects.all().stream())
         .forEach(object -> put(ours, JSON.valueToTree(object)));

@@ -5,6 +5,7 @@ import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -262,7 +263,75 @@ class DeclaredClustersTest {
   }
 
   private String clusterFile() {
-    return operator.getIn(NAMESPACE, "v1", "ConfigMap", "demo").at("/data/cluster.json").asText();
+    return data("demo").path("cluster.json").asText();
+  }
+
+  private JsonNode data(String configMap) {
+    return operator.getIn(NAMESPACE, "v1", "ConfigMap", configMap).path("data");
+  }
+
+  /** As by a {@code helm uninstall} afterwards. Members would take the zone away. */
+  @Test
+  void the_zones_and_keys_of_a_release_are_there_again_after_its_file_was_deleted() {
+    operator.apply(
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: release, labels: {zonekeeper.dev/cluster: release}}
+        data:
+          cluster.json: '{"zones": [{"name": "values.example"}], "keys": [{"name": "of-values"}]}'
+          values.example.zone: its seed
+        """,
+        manifest("Bind9Cluster", "release", ""));
+    await().atMost(SOON).until(() -> data("release").has("empty-zone"));
+    JsonNode before = data("release");
+    operator.stop();
+    operator.deleteIn(NAMESPACE, "v1", "ConfigMap", "release");
+
+    operator.start();
+
+    await().atMost(SOON).until(() -> data("release").has("cluster.json"));
+    assertThat(data("release").toString())
+        .isEqualTo(before.toString())
+        .contains("values.example", "of-values", "its seed");
+    operator.delete("Bind9Cluster", "release");
+  }
+
+  @Test
+  void a_release_that_begins_anew_gets_nothing_of_the_one_of_its_name_before() {
+    assertThat(listOfAReleaseWith("before")).contains("before.example");
+
+    assertThat(listOfAReleaseWith("after")).doesNotContain("before.example");
+  }
+
+  /** Makes a release and a resource for the zone of its values, and takes all of it away again. */
+  private String listOfAReleaseWith(String zone) {
+    String release =
+        """
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: again-rw}, spec: {ports: [{port: 53}]}}
+        ---
+        {apiVersion: v1, kind: ConfigMap, metadata: {name: again-added}}
+        ---
+        {apiVersion: v1, kind: Secret, metadata: {name: again-added-keys}}
+        ---
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: again}
+        data: {cluster.json: '{"zones": [{"name": "%s.example"}]}'}
+        """
+            .formatted(zone);
+    operator.apply(
+        release,
+        manifest("DNSZone", zone, "zoneName: %s.example, clusterRef: again".formatted(zone)));
+    String list =
+        await()
+            .atMost(SOON)
+            .until(() -> data("again-added").toString(), now -> now.contains(zone + ".example"));
+    operator.removeIn(NAMESPACE, release);
+    operator.delete("DNSZone", zone);
+    operator.awaitGone("DNSZone", zone);
+    return list;
   }
 
   @Test

@@ -117,6 +117,18 @@ class DeclaredKeysTest {
     assertThat(add(key, ZONE, "two.lab", "A")).contains(REFUSED);
   }
 
+  @Test
+  void a_misspelt_type_is_in_the_condition_and_takes_no_right_away() {
+    String grant = "grants: [{zoneRef: example, subdomains: [typo], types: [%s]}]";
+    awaitAdding(key("typo", grant.formatted("A")), "one.typo", DONE);
+
+    operator.apply(manifest("UpdateKey", "typo", grant.formatted("A, AAA")));
+
+    operator.awaitReason("UpdateKey", "typo", "Invalid");
+    assertThat(operator.getIn("keys", "v1", "ConfigMap", "demo-added").path("data").toString())
+        .containsOnlyOnce("subdomain typo.");
+  }
+
   /** named would refuse them as they are, and take no new right in the zone from then on. */
   @Test
   void names_with_a_slash_and_types_by_number_are_rights_like_others() {

@@ -4,6 +4,7 @@ import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.RemoteCluster;
 import dev.zonekeeper.operator.cluster.Changes;
+import dev.zonekeeper.operator.cluster.ClusterFiles;
 import dev.zonekeeper.operator.cluster.ClusterObjects;
 import dev.zonekeeper.operator.cluster.ClusterPlan;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
@@ -131,9 +132,10 @@ final class ClusterUpkeep {
     boolean hasKey =
         client.secrets().inNamespace(plan.namespace()).withName(plan.name() + "-cluster-key").get()
             != null;
-    Optional<ConfigMap> file =
-        Optional.ofNullable(
-            client.configMaps().inNamespace(plan.namespace()).withName(plan.name()).get());
+    ClusterFiles files =
+        new ClusterFiles(
+            plan, name -> client.configMaps().inNamespace(plan.namespace()).withName(name).get());
+    Optional<ConfigMap> file = files.last();
     Changes changes = new Changes(plan, primaries, lease, file, readyPods(plan), hasKey || isFirst);
     if (plan.needsSpare() && (changes.isSpareAtWork() || isRollToBegin(changes))) {
       return change(cluster, plan.withSpare(), primaries, lease, isNew)
@@ -144,7 +146,7 @@ final class ClusterUpkeep {
       refusal = OptionCheck.inWords("secondary.options", OptionCheck.refused(plan.options()));
     }
     int pods = primaries == null ? 0 : primaries.getSpec().getReplicas();
-    ClusterObjects objects = ClusterObjects.of(plan, file, pods);
+    ClusterObjects objects = ClusterObjects.of(plan, files, pods);
     OwnerReference owner = owner(cluster);
     objects.owned().forEach(one -> one.getMetadata().setOwnerReferences(List.of(owner)));
     if (refusal.isPresent()) {

@@ -67,7 +67,10 @@ final class Clusters {
   private final boolean isAllSeen;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
 
-  /** Of which resource these are: one that is made anew under an old name begins anew. */
+  /**
+   * Of which resource these are, or of which Service of a release of the chart: a cluster that is
+   * made anew under an old name begins anew.
+   */
   private final Map<Place, String> wishesOf = new ConcurrentHashMap<>();
 
   /** Where a cluster is. */
@@ -449,6 +452,8 @@ final class Clusters {
   ClusterWishes wishes(Place place) throws NotReady {
     resources
         .find(Bind9Cluster.class, place.namespace, place.name)
+        .map(HasMetadata.class::cast)
+        .or(() -> Optional.ofNullable(forUpdates(place)))
         .map(cluster -> cluster.getMetadata().getUid())
         .filter(uid -> !uid.equals(Objects.requireNonNullElse(wishesOf.put(place, uid), uid)))
         .ifPresent(_ -> wishes.remove(place));
@@ -514,10 +519,14 @@ final class Clusters {
             && resources.find(Bind9Cluster.class, place.namespace, place.name).isEmpty());
   }
 
+  /** Null: there is none. */
+  private Service forUpdates(Place place) {
+    return client.services().inNamespace(place.namespace).withName(place.name + "-rw").get();
+  }
+
   /** Where the cluster's Service for updates is. */
   InetSocketAddress updates(Place place) throws NotReady {
-    Service service =
-        client.services().inNamespace(place.namespace).withName(place.name + "-rw").get();
+    Service service = forUpdates(place);
     String address = service == null ? null : service.getSpec().getClusterIP();
     if (address == null || address.isEmpty() || address.equals("None")) {
       throw new NotReady("ClusterNotFound", place + " has no Service for updates", SOON);

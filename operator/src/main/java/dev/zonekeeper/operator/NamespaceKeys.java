@@ -7,6 +7,7 @@ import dev.zonekeeper.operator.resource.UpdateKey;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The keys at a cluster that are named after the namespace of a resource. */
 final class NamespaceKeys {
@@ -40,13 +41,16 @@ final class NamespaceKeys {
         .toList();
   }
 
+  /** The rights that the resource has. */
+  Stream<ClusterFile.Grant> given() {
+    return all.stream()
+        .filter(key -> ClusterWishes.isMadeHere(key) && Rotation.isOf(resource, name(key)))
+        .flatMap(key -> key.grants().stream());
+  }
+
   /** Those of the rights that the resource has already. */
   List<ClusterFile.Grant> thoseGiven(List<ClusterFile.Grant> grants) {
-    Set<ClusterFile.Grant> given =
-        all.stream()
-            .filter(key -> Rotation.isOf(resource, name(key)))
-            .flatMap(key -> key.grants().stream())
-            .collect(Collectors.toSet());
+    Set<ClusterFile.Grant> given = given().collect(Collectors.toSet());
     return grants.stream().filter(given::contains).distinct().toList();
   }
 

@@ -119,8 +119,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     }
   }
 
-  /** Rights that cannot be given are left out: whoever had them may not have them any more. */
-  private Purpose purpose(UpdateKey key) throws NotReady, IOException {
+  /**
+   * Rights that cannot be given are left out: whoever had them may not have them any more. But a
+   * misspelt name or type takes none away.
+   */
+  private Purpose purpose(UpdateKey key) throws NotReady, IOException, ConfigException {
     Optional<Place> place = Optional.empty();
     List<Name> zones = new ArrayList<>();
     List<ClusterFile.Grant> grants = new ArrayList<>();
@@ -134,7 +137,15 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
           throw new NotReady(
               "Invalid", "grants: the zones are of several clusters, and a key is of one");
         }
-        grants.addAll(Rights.of(grant, Optional.ofNullable(key.getSpec().client()), name));
+        try {
+          grants.addAll(Rights.of(grant, Optional.ofNullable(key.getSpec().client()), name));
+        } catch (IllegalArgumentException misspelt) {
+          if (placeWas(key).equals(Optional.of(at))) {
+            grants.addAll(given(key, at, name));
+            place = Optional.of(at);
+          }
+          throw misspelt;
+        }
         place = Optional.of(at);
         zones.add(name);
       } catch (IllegalArgumentException wrong) {
@@ -157,7 +168,20 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     if (place.isEmpty()) {
       throw missing.orElseThrow();
     }
-    return new Purpose(place.get(), zones.stream().distinct().toList(), grants, missing);
+    return new Purpose(
+        place.get(),
+        zones.stream().distinct().toList(),
+        grants.stream().distinct().toList(),
+        missing);
+  }
+
+  /** What the key may do in a zone now. */
+  private List<ClusterFile.Grant> given(UpdateKey key, Place place, Name zone)
+      throws NotReady, IOException, ConfigException {
+    return new NamespaceKeys(key, clusters.wishes(place).keys())
+        .given()
+        .filter(grant -> grant.zone().equals(zone))
+        .toList();
   }
 
   /** Whether the zone is on the cluster that has the key: another one may not keep rights there. */

@@ -27,16 +27,15 @@ public record ClusterObjects(
   /**
    * In the order in which they are to be made.
    *
-   * @param file the cluster's ConfigMap that is there
    * @param primaries how many pods of that kind there are now
    * @throws IllegalArgumentException the file is damaged
    */
-  public static ClusterObjects of(ClusterPlan plan, Optional<ConfigMap> file, int primaries) {
+  public static ClusterObjects of(ClusterPlan plan, ClusterFiles files, int primaries) {
     List<HasMetadata> kept = new ArrayList<>();
     if (plan.pods().serviceAccountName() == null) {
       kept.addAll(Protection.account(plan, primaries));
     }
-    kept.add(Configuration.file(plan, file));
+    kept.addAll(files.next());
     List<HasMetadata> owned = new ArrayList<>();
     List<HasMetadata> unwanted = new ArrayList<>();
     boolean isLimited =

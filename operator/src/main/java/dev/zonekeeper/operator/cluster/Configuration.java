@@ -31,8 +31,8 @@ final class Configuration {
   /**
    * The ConfigMap that members follow while they run.
    *
-   * @param before the one that is there: zones and keys that it has stay, and its revision grows
-   *     with each change
+   * @param before the one that is there: zones, seeds and keys that it has stay, and its revision
+   *     grows with each change
    * @throws IllegalArgumentException it cannot be read, or an address is none
    */
   static ConfigMap file(ClusterPlan plan, Optional<ConfigMap> before) {
@@ -58,9 +58,20 @@ final class Configuration {
     }
     return new ConfigMapBuilder()
         .withMetadata(plan.metadata(plan.name()))
+        .addToData(before.map(ConfigMap::getData).orElse(Map.of()))
         .addToData(FILE, file.toPrettyString() + "\n")
         .addToData("empty-zone", emptyZone(plan))
         .build();
+  }
+
+  static boolean saysSomething(ConfigMap file) {
+    return file.getData() != null && file.getData().containsKey(FILE);
+  }
+
+  /** Whether it has zones or keys, as from a release of the chart: no resource knows of those. */
+  static boolean isAdopted(ConfigMap file) {
+    ObjectNode content = read(Optional.of(file));
+    return !content.path("zones").isEmpty() || !content.path("keys").isEmpty();
   }
 
   static Optional<ConfigMap> withAtLeast(int primaries, ClusterPlan plan, ConfigMap before) {
