@@ -86,6 +86,18 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void nor_by_a_change_that_had_got_stuck_though_writes_may_stop() {
+    String storage = "storage: {type: emptyDir}";
+    threePrimaries("last", storage);
+    podsUpToDate(1);
+
+    declare("primary: {replicas: 1, maxUnavailable: 1}, " + storage);
+
+    awaitMessage("the next one would take all data with it");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
     threePrimaries("stuck", "");
     podsUpToDate(1);

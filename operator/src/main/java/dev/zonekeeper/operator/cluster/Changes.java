@@ -200,6 +200,11 @@ public record Changes(
             when(
                 left == plan.minInSync() && !plan.mayStopWrites() && arePodsReplaced(),
                 "primary.replicas: pods are being replaced, and the next one would be needed for writes; leave it at %d until all pods are of one kind"
+                    .formatted(primaries.getSpec().getReplicas())))
+        .or(() ->
+            when(
+                left == 1 && !plan.hasVolumes() && arePodsReplaced(),
+                "primary.replicas: pods are being replaced, and with emptyDir the next one would take all data with it; leave it at %d until all pods are of one kind"
                     .formatted(primaries.getSpec().getReplicas())));
   }
 
