@@ -1,20 +1,21 @@
 package dev.zonekeeper.dns;
 
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /**
  * Counts the names that are left without records, at most: {@code named} keeps them while it keeps
- * an older version of their zone. A name counts once more for each label {@code *}, for {@code
- * named} makes a name for that, too.
+ * an older version of their zone, and passes them all to look up one before them.
  */
 public final class EmptiedNames {
   /** {@code named} takes these at any name that has nothing; some others it ignores. */
   private static final Set<Integer> ALWAYS_TAKEN =
       Set.of(Type.A, Type.AAAA, Type.CNAME, Type.DHCID, Type.MX, Type.PTR, Type.SRV, Type.TXT);
+
+  /** With that of the root. */
+  private static final int LABELS_OF_ONE = 8;
 
   private EmptiedNames() {}
 
@@ -56,14 +57,25 @@ public final class EmptiedNames {
   }
 
   private static int count(Set<Name> names) {
-    return names.size() + names.stream().mapToInt(EmptiedNames::asterisks).sum();
+    return names.stream().mapToInt(EmptiedNames::weight).sum();
+  }
+
+  /**
+   * How many times a name counts: BIND makes one more for each label {@code *}, and takes longer to
+   * pass one the more labels it has.
+   */
+  static int weight(Name name) {
+    return (1 + asterisks(name)) * Math.ceilDiv(name.labels(), LABELS_OF_ONE);
   }
 
   private static int asterisks(Name name) {
-    return (int)
-        IntStream.range(0, name.labels())
-            .mapToObj(name::getLabel)
-            .filter(label -> label[0] == 1 && label[1] == '*')
-            .count();
+    byte[] wire = name.toWire();
+    int asterisks = 0;
+    for (int at = 0; at < wire.length; at += wire[at] + 1) {
+      if (wire[at] == 1 && wire[at + 1] == '*') {
+        asterisks++;
+      }
+    }
+    return asterisks;
   }
 }

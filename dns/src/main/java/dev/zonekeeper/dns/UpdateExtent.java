@@ -21,6 +21,8 @@ import org.xbill.DNS.Type;
  * <p>To delete PTR or SRV records, or all of a name, {@code named} asks the policy about each
  * record that was there before the update, however often that is said: so those count each time. So
  * does any deletion at the apex, where {@code named} passes over some (section 3.4.2.3).
+ *
+ * <p>A name that may be left without records counts as {@link EmptiedNames} has it.
  */
 public final class UpdateExtent {
   /** {@code max-records-per-type} of BIND, since 9.18.28. */
@@ -52,6 +54,7 @@ public final class UpdateExtent {
         if (change.type() != Type.ANY) {
           node.rrsets.computeIfAbsent(change.type(), type -> new Rrset(ofType));
         }
+        node.mayBeEmptied |= change.dclass() != DClass.IN || change.type() == Type.DS;
         if (change.type() == Type.NS && change.dclass() != DClass.IN) {
           node.mayEndDelegation = true;
           node.rrsets.computeIfAbsent(Type.DS, type -> new Rrset(ofType));
@@ -153,6 +156,9 @@ public final class UpdateExtent {
       if (node.mayEndDelegation) {
         changed.accept(owner, node.rrsets.get(Type.DS).records);
       }
+      if (node.mayBeEmptied) {
+        changed.accept(owner, EmptiedNames.weight(owner) - 1);
+      }
     });
   }
 
@@ -163,6 +169,7 @@ public final class UpdateExtent {
 
     private final boolean isApex;
     private boolean mayEndDelegation;
+    private boolean mayBeEmptied;
     private int others;
 
     /** Of all types, before the update. */

@@ -30,6 +30,16 @@ class EmptiedNamesTest {
         .isEqualTo(3);
   }
 
+  @Test
+  void a_name_counts_once_for_each_eight_labels() {
+    assertThat(emptiedBy(List.of(Samples.txt("x.".repeat(5) + "example.com.", 60, "")), List.of()))
+        .isOne();
+    assertThat(
+            emptiedBy(
+                List.of(Samples.txt("*." + "x.".repeat(5) + "example.com.", 60, "")), List.of()))
+        .isEqualTo(2 * 2);
+  }
+
   /** Anybody may delete what is not there, and must not end others' transfers by that. */
   @Test
   void within_an_update_a_deletion_counts_only_after_an_addition() {

@@ -137,6 +137,17 @@ class UpdateExtentTest {
   }
 
   @Test
+  void a_deep_name_counts_more_if_it_may_be_left_without_records() {
+    Record deep = address(name("*." + "x.".repeat(99) + "y"), 60, 1);
+    update.add(deep);
+    assertThat(records()).isOne();
+
+    update.delete(deep);
+
+    assertThat(records()).isEqualTo(1 + 2 * 13);
+  }
+
+  @Test
   void without_the_zone_each_rrset_is_as_large_as_named_lets_it_be() {
     update.delete(HOST, Type.A);
     assertThat(UpdateExtent.most(update.toWire())).isEqualTo(100);

@@ -114,7 +114,7 @@ final class TenantsTest {
     UpdateKey writer = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey slow = UpdateKey.read(newKey("slow", "--transfer"));
     List<List<String>> names =
-        IntStream.range(0, 6_000)
+        IntStream.range(0, 10_500)
             .mapToObj(i -> "n" + i + "." + LocalCluster.ZONE)
             .gather(Gatherers.windowFixed(1_500))
             .toList();
@@ -128,14 +128,11 @@ final class TenantsTest {
       assertThat(unread.receive(LocalCluster.HEALING)).isPresent();
       names.forEach(some -> write.accept(Updates.delete(writer, some.toArray(String[]::new))));
 
-      await("the next update ends it")
+      await("it is ended")
           .atMost(LocalCluster.HEALING)
-          .until(() -> {
-            write.accept(Updates.add(writer, "next." + LocalCluster.ZONE, "192.0.2.1"));
-            return Metrics.of(leader)
-                    .sum("zonekeeper_held_back", "\"old_versions\",who=\"key slow.\"")
-                == 1;
-          });
+          .until(() ->
+              Metrics.of(leader).sum("zonekeeper_held_back", "\"old_versions\",who=\"key slow.\"")
+                  == 1);
     }
   }
 

@@ -37,7 +37,7 @@ public final class AtLimit {
     TRANSFERS("has the most zone transfers, and more are turned away"),
     SLOW_TRANSFERS("a zone transfer that was read slowly was ended, for others waited"),
     OLD_VERSIONS(
-        "a zone transfer that was read slowly was ended, for it took named's memory or time");
+        "a transfer of a zone that changed much was ended, for it took named's memory or time");
 
     private final String words;
 

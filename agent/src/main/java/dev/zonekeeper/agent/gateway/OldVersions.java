@@ -15,15 +15,15 @@ import org.xbill.DNS.Name;
  * The versions of zones that {@code named} keeps for clients' transfers. With each it keeps every
  * later copy of each RRset that changes, until the transfer ends: a small zone can take all memory
  * that way, and the largest would be blamed. It keeps the names that are deleted, too, and to look
- * up one before them it passes them all. So a slow transfer is ended before either is too much.
+ * up one before them it passes them all. So a transfer is ended before either is too much.
  * Thread-safe.
  */
 final class OldVersions {
   /** They take some 2 KB each; with another TTL for an RRset, one may take a hundred times that. */
   private static final int RECORDS_IN_ANY_CASE = 500;
 
-  /** To pass so many takes 2 ms, and one update may have 500 names looked up. */
-  private static final int MOST_NAMES_EMPTIED = 5_000;
+  /** To pass so many takes 4 ms, and one update may have 500 names looked up. */
+  private static final int MOST_NAMES_EMPTIED = 10_000;
 
   /** A transfer from this member's named. */
   interface Transfer {
@@ -55,13 +55,16 @@ final class OldVersions {
       long all = changed.addAndGet(records);
       long emptied =
           emptiedUnseen.addAndGet(names) + namesEmptied.applyAsLong(zone) - emptiedBefore;
-      if (transfer.waited().compareTo(TransferPath.PATIENCE) >= 0
-          && (emptied > MOST_NAMES_EMPTIED
-              || (all > RECORDS_IN_ANY_CASE && isMemoryTight.getAsBoolean()))
-          && held.remove(this)) {
+      if ((emptied > MOST_NAMES_EMPTIED || takesMemory(all)) && held.remove(this)) {
         limits.reached(AtLimit.Limit.OLD_VERSIONS, () -> Gateway.nameOf(key));
         transfer.end();
       }
+    }
+
+    private boolean takesMemory(long records) {
+      return records > RECORDS_IN_ANY_CASE
+          && transfer.waited().compareTo(TransferPath.PATIENCE) >= 0
+          && isMemoryTight.getAsBoolean();
     }
 
     @Override

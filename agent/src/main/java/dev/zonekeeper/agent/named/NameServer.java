@@ -240,6 +240,7 @@ public final class NameServer implements AutoCloseable {
         throw new IllegalStateException("apply a configuration before named is started");
       }
       LeftOver.end(settings.namedConf(), LEFT_OVER_LIMIT);
+      ZoneFiles.deleteUnfinished(settings.workDir());
       if (settings.sharesPorts()) {
         PortCheck.requireFree(settings);
       }

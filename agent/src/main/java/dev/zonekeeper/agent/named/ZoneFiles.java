@@ -349,6 +349,18 @@ public final class ZoneFiles {
     begun.clear();
   }
 
+  /** Deletes what a named that was killed had begun to write. None may run. */
+  static void deleteUnfinished(Path workDir) {
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(workDir.resolve(FOLDER), "tmp-" + "[a-zA-Z0-9]".repeat(10))) {
+      for (Path file : all) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      LOG.debug("unfinished zone files stay", e);
+    }
+  }
+
   /**
    * Makes all files as young as if named had just got them. To a secondary named a zone has expired
    * whose file or journal is older than its SOA record allows; but a member that led for so long,

@@ -34,8 +34,9 @@ class OldVersionsTest implements OldVersions.Transfer {
   }
 
   @Test
-  void oneOfAZoneThatHasLostFewNamesSinceItBegan() {
-    namesEmptied += 5_000;
+  void oneOfAZoneThatHasLostFewNamesSinceItBeganHoweverFastItIsRead() {
+    waited = Duration.ZERO;
+    namesEmptied += 10_000;
     versions.changed(ZONE, adding(1));
     assertThat(ended).isZero();
 
@@ -49,7 +50,7 @@ class OldVersionsTest implements OldVersions.Transfer {
     Update update = new Update(ZONE);
     update.add(address("fleeting"));
     update.delete(address("fleeting"));
-    namesEmptied += 4_999;
+    namesEmptied += 9_999;
     versions.changed(ZONE, update.toWire());
     assertThat(ended).isZero();
 
@@ -59,7 +60,6 @@ class OldVersionsTest implements OldVersions.Transfer {
 
   @Test
   void oneWhoseClientKeepsUp() {
-    namesEmptied += 10_000;
     waited = Duration.ofMillis(999);
     versions.changed(ZONE, adding(1_000));
     assertThat(ended).isZero();

@@ -65,6 +65,20 @@ class NameServerTest {
   }
 
   @Test
+  void aZoneFileThatNamedDidNotFinishIsGoneAfterTheNextStart() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    server.stop(LIMIT);
+    Path unfinished = Files.createFile(settings.workDir().resolve("dyn/tmp-4kXq09ZbaR"));
+    Path zone = Files.createFile(settings.workDir().resolve("dyn/tmp-hosts.zone"));
+
+    server.start(LIMIT);
+
+    assertThat(unfinished).doesNotExist();
+    assertThat(zone).exists();
+  }
+
+  @Test
   void anUnexpectedEndIsReportedWithTheSignal() throws Exception {
     NameServer server = fixture.primary(fixture.settings("primary-0"));
     CompletableFuture<ExitReason> exit = new CompletableFuture<>();
