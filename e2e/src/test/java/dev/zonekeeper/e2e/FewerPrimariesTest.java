@@ -98,6 +98,21 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void pods_without_a_set_get_one_with_an_empty_dir_when_two_have_the_data() {
+    threePrimaries("orphans", "");
+    leaseOf(3, 1);
+    declare("storage: {type: emptyDir}");
+    awaitMessage("the cluster has pvc");
+
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "orphans-primary");
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "orphans-secondary");
+
+    awaitMessage("pods without a StatefulSet have the data");
+    leaseOf(3, 2);
+    await().atMost(SOON).until(() -> primaries().has("spec"));
+  }
+
+  @Test
   void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
     threePrimaries("stuck", "");
     podsUpToDate(1);

@@ -176,11 +176,14 @@ public record Changes(
             .collect(Collectors.toSet());
     Set<String> inSync =
         lease.get().inSync().stream().map(MemberId::name).collect(Collectors.toSet());
+    long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
     if (primaries == null) {
       return when(
-              !plan.hasVolumes(),
-              "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"
-                  .formatted(plan.name()))
+              !plan.hasVolumes() && left < 2,
+              inSync.stream().anyMatch(ready::contains)
+                  ? "storage.type: pods without a StatefulSet have the data; with emptyDir two that stay must be ready and in sync before they are replaced"
+                  : "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"
+                      .formatted(plan.name()))
           .or(() ->
               when(
                   inSync.stream().noneMatch(staying::contains),
@@ -191,7 +194,6 @@ public record Changes(
       return Optional.empty();
     }
     // Those with the highest numbers go, whoever is in sync.
-    long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
     return when(
             left < plan.minInSync(),
             "primary.replicas: of the %d that would stay %d are ready and in sync, and minInSync is %d; it is done when more are"
