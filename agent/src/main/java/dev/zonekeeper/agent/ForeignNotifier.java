@@ -53,6 +53,9 @@ final class ForeignNotifier {
   private final Set<Errand> wanted = ConcurrentHashMap.newKeySet();
   private final Set<Errand> running = ConcurrentHashMap.newKeySet();
 
+  /** Those of which that has been logged. */
+  private final Set<Errand> failing = ConcurrentHashMap.newKeySet();
+
   private volatile Targets last;
 
   ForeignNotifier(Supplier<ClusterFile> cluster) {
@@ -74,6 +77,7 @@ final class ForeignNotifier {
     if (known == null || known.file != file) {
       known = Targets.of(file);
       last = known;
+      failing.clear();
     }
     return known;
   }
@@ -89,9 +93,15 @@ final class ForeignNotifier {
     while (wanted.remove(errand)) {
       try {
         send(errand);
+        failing.remove(errand);
       } catch (IOException e) {
-        LOG.info(
-            "{} is not told of {}: {}", Addresses.format(errand.target), errand.zone, e.toString());
+        if (failing.add(errand)) {
+          LOG.info(
+              "{} is not told of {}: {}",
+              Addresses.format(errand.target),
+              errand.zone,
+              e.toString());
+        }
       }
     }
     running.remove(errand);

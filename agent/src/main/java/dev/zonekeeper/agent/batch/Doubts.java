@@ -30,6 +30,7 @@ final class Doubts implements Exchanger {
   private static final int MOST = 256;
 
   private static final class Doubt {
+    private final byte[] update;
     private final Future<byte[]> answer;
     private final Name zone;
     private final boolean isOfDsOrNs;
@@ -38,6 +39,7 @@ final class Doubts implements Exchanger {
     private final long[] changed;
 
     Doubt(byte[] update, Future<byte[]> answer) {
+      this.update = update;
       this.answer = answer;
       this.zone = ((Peek.Readable) Peek.of(update)).name();
       DsAtNameServer added = new DsAtNameServer(zone);
@@ -82,6 +84,27 @@ final class Doubts implements Exchanger {
       if (!answer.isDone()) {
         doubts.add(new Doubt(update, answer));
       }
+    }
+  }
+
+  /** Runs that when this very message is not in doubt, or no more. Does not block. */
+  @SuppressWarnings("ReferenceEquality") // another client may have sent the same octets
+  void whenOver(byte[] update, Runnable then) {
+    doubts.stream()
+        .filter(doubt -> doubt.update == update)
+        .findFirst()
+        .ifPresentOrElse(
+            doubt -> Thread.ofVirtual().name("in-doubt").start(() -> after(doubt.answer, then)),
+            then);
+  }
+
+  private static void after(Future<byte[]> answer, Runnable then) {
+    try {
+      byte[] _ = answer.get();
+    } catch (ExecutionException | InterruptedException _) {
+      // none will come
+    } finally {
+      then.run();
     }
   }
 

@@ -75,7 +75,7 @@ final class Judge {
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     Exchanger named =
         (message, atMost) -> {
-          try (var _ = safeguards.placeAtNamed(updates)) {
+          try (var _ = safeguards.placeAtNamed(updates, message)) {
             return way.exchange(batch, message, atMost);
           }
         };

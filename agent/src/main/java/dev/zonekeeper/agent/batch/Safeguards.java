@@ -59,6 +59,9 @@ final class Safeguards {
    */
   static final int LOOKS_OF_A_KEY = 8;
 
+  /** Octets. If named does not answer such a message, something else holds it up. */
+  private static final int SHORT = 4096;
+
   private final PlacesOfKeys looking =
       new PlacesOfKeys(LOOKS_OF_A_KEY, "updates whose names have to be looked at");
 
@@ -152,12 +155,14 @@ final class Safeguards {
 
   /**
    * Waits until those that were let through may go to named as one: large changes of one key in a
-   * few zones would take all of its threads. Without rights they change nothing.
+   * few zones would take all of its threads. Without rights they change nothing. A long message
+   * that is given up keeps its place for as long as named may work on it.
    */
-  PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates)
+  PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates, byte[] message)
       throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
-    return working.take(first, hasRights(first) ? LargeChanges.work(updates) : 0);
+    var place = working.take(first, hasRights(first) ? LargeChanges.work(updates) : 0);
+    return message.length > SHORT ? () -> doubts.whenOver(message, place::close) : place;
   }
 
   private boolean hasRights(ClientUpdate update) {

@@ -1,13 +1,19 @@
 package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
@@ -21,10 +27,16 @@ class SafeguardsTest {
   private static final int UNUSUAL = 65_001;
 
   private final Soa zone = new Soa();
+  private final Semaphore answers = new Semaphore(0);
+  private final Doubts doubts =
+      new Doubts((message, _) -> {
+        answers.acquire();
+        return message;
+      });
   private final Safeguards safeguards =
       new Safeguards(
           zone,
-          new Doubts((message, _) -> message),
+          doubts,
           (_, _) -> true,
           new Replies(() -> Updates.RING, Clock.systemUTC()),
           _ -> {});
@@ -56,6 +68,24 @@ class SafeguardsTest {
 
     assertThat(safeguards.refusal(ofManyNames)).isEmpty();
     assertThat(zone.transfers()).isEqualTo(transfers + 1);
+  }
+
+  /** Else one key would give named the next one each time that it has waited for the last. */
+  @Test
+  void a_long_message_that_is_given_up_keeps_its_place_until_named_answers() throws Exception {
+    ClientUpdate large = Updates.read(Updates.signed(adding(2_000)));
+    try (var _ = safeguards.placeAtNamed(List.of(large), large.message())) {
+      assertThatThrownBy(() -> doubts.exchange(large.message(), Duration.ZERO))
+          .isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    var next = new FutureTask<>(() -> safeguards.placeAtNamed(List.of(large), large.message()));
+    Thread waiting = Thread.startVirtualThread(next);
+    await().until(() -> next.isDone() || waiting.getState() == Thread.State.TIMED_WAITING);
+    assertThat(next).isNotDone();
+
+    answers.release();
+    next.get().close();
   }
 
   @Test
