@@ -54,6 +54,9 @@ final class LargeChanges {
     if (update.mostChanged() <= MOST || looks.mostChangedBy(update) <= MOST) {
       return false;
     }
+    if (UpdateExtent.of(update.message()).records() > MOST) {
+      return true; // whatever the zone has
+    }
     UpdateExtent asked = UpdateExtent.of(update.message());
     Questions questions = looks.questions(update.zone(), asked.names().size());
     if (questions.allAt(asked.names(), Type.ANY, asked::take) && asked.records() <= MOST) {

@@ -20,6 +20,7 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /** How an update is checked, and what that takes if it has many names. */
@@ -68,24 +69,6 @@ class SafeguardsTest {
 
     assertThat(safeguards.refusal(ofManyNames)).isEmpty();
     assertThat(zone.transfers()).isEqualTo(transfers + 1);
-  }
-
-  /** Else one key would give named the next one each time that it has waited for the last. */
-  @Test
-  void a_long_message_that_is_given_up_keeps_its_place_until_named_answers() throws Exception {
-    ClientUpdate large = Updates.read(Updates.signed(adding(2_000)));
-    try (var _ = safeguards.placeAtNamed(List.of(large), large.message())) {
-      assertThatThrownBy(() -> doubts.exchange(large.message(), Duration.ZERO))
-          .isInstanceOf(OutcomeUnknownException.class);
-    }
-
-    var next = new FutureTask<>(() -> safeguards.placeAtNamed(List.of(large), large.message()));
-    Thread waiting = Thread.startVirtualThread(next);
-    await().until(() -> next.isDone() || waiting.getState() == Thread.State.TIMED_WAITING);
-    assertThat(next).isNotDone();
-
-    answers.release();
-    next.get().close();
   }
 
   @Test
@@ -145,6 +128,36 @@ class SafeguardsTest {
     update.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
 
     assertThat(isRefused(update)).isTrue();
+  }
+
+  /** Else one key would give named the next one each time that it has waited for the last. */
+  @Test
+  void a_long_message_that_is_given_up_keeps_its_place_until_named_answers() throws Exception {
+    ClientUpdate large = Updates.read(Updates.signed(adding(2_000)));
+    try (var _ = safeguards.placeAtNamed(List.of(large), large.message())) {
+      assertThatThrownBy(() -> doubts.exchange(large.message(), Duration.ZERO))
+          .isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    var next = new FutureTask<>(() -> safeguards.placeAtNamed(List.of(large), large.message()));
+    Thread waiting = Thread.startVirtualThread(next);
+    await().until(() -> next.isDone() || waiting.getState() == Thread.State.TIMED_WAITING);
+    assertThat(next).isNotDone();
+
+    answers.release();
+    next.get().close();
+  }
+
+  @Test
+  void one_that_deletes_many_deep_names_is_refused_without_a_look() throws Exception {
+    Update update = new Update(NamedFixture.ZONE);
+    for (int i = 0; i < 300; i++) {
+      update.delete(Updates.name("*.x.*.n" + i + ".a".repeat(100)), Type.A);
+    }
+
+    assertThat(isRefused(update)).isTrue();
+
+    assertThat(zone.questions() + zone.transfers()).isZero();
   }
 
   private static Update adding(int names) {
