@@ -298,6 +298,25 @@ class DeclaredClustersTest {
   }
 
   @Test
+  void a_release_is_not_taken_over_by_a_resource_that_would_close_its_node_port() {
+    operator.apply(
+        """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: open-rw, labels: {zonekeeper.dev/cluster: open}}
+        spec: {type: NodePort, ports: [{name: dns-tcp, port: 53}]}
+        """,
+        manifest("Bind9Cluster", "open", ""));
+
+    operator.awaitReason("Bind9Cluster", "open", "Refused");
+    assertThat(operator.message("Bind9Cluster", "open")).contains("open-rw is a NodePort");
+
+    operator.apply(manifest("Bind9Cluster", "open", "primary: {service: {type: NodePort}}"));
+    await().atMost(SOON).until(() -> data("open").has("cluster.json"));
+    operator.delete("Bind9Cluster", "open");
+  }
+
+  @Test
   void a_release_that_begins_anew_gets_nothing_of_the_one_of_its_name_before() {
     assertThat(listOfAReleaseWith("before")).contains("before.example");
 

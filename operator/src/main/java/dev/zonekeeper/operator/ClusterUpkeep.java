@@ -265,6 +265,11 @@ final class ClusterUpkeep {
             "metadata.name: there is a %s %s that is no cluster's; take another name"
                 .formatted(object.getKind(), object.getMetadata().getName()));
       }
+      if (there instanceof Service now && object instanceof Service next && isClosed(now, next)) {
+        return refused(
+            "service.type: Service %s is a %s, and its clients would lose it; say the same, and change it when the resource has the cluster"
+                .formatted(now.getMetadata().getName(), now.getSpec().getType()));
+      }
     }
     boolean isAnother = false;
     for (HasMetadata object : objects.owned()) {
@@ -272,6 +277,14 @@ final class ClusterUpkeep {
       isAnother |= primaries != null && isPrimaries(next, plan) && hasOtherPods(next, primaries);
     }
     return isAnother ? beforePodsAreReplaced(cluster, plan, primaries, lease) : Optional.empty();
+  }
+
+  /** Whether one that no resource has yet, as of a release of the chart, would lose an address. */
+  private static boolean isClosed(Service now, Service next) {
+    String type = now.getSpec().getType();
+    return now.getMetadata().getOwnerReferences().isEmpty()
+        && !type.equals("ClusterIP")
+        && !type.equals(next.getSpec().getType());
   }
 
   /** Who was never whole since the last change may need this one. */
