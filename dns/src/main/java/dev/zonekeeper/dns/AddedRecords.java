@@ -4,13 +4,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
-import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /** The records that an UPDATE adds to its zone (RFC 2136 section 2.5.1). */
 public final class AddedRecords {
   private static final int CSYNC = 62;
   private static final int MOST_ASTERISKS = 2;
+
+  /** An address in ip6.arpa has 34. */
+  private static final int MOST_LABELS = 39;
 
   /**
    * How many octets of data the types with lists may have: their text is up to 75 times as long.
@@ -79,32 +81,25 @@ public final class AddedRecords {
   }
 
   /**
-   * Says that one has an owner with more than two asterisk labels (RFC 4592 section 2.1.3), if so.
-   * BIND works on each of them whenever it loads the record: milliseconds for a hundred.
+   * Says that one has an owner with more than 39 labels, or more than two asterisk labels (RFC 4592
+   * section 2.1.3), if so. BIND works on each asterisk whenever it loads the record, and a lookup
+   * beside such names takes a time that grows with the square of their labels.
    */
-  public static Optional<String> tooManyAsterisks(byte[] update) {
-    if (asterisks(update) <= MOST_ASTERISKS) {
-      return Optional.empty();
-    }
+  public static Optional<String> tooManyLabels(byte[] update) {
     RecordCursor record = new RecordCursor(update);
     while (record.next()) {
-      Name owner = isAdded(record) ? record.owner() : null;
-      if (owner != null && asterisks(owner.toWire()) > MOST_ASTERISKS) {
+      byte[] owner = isAdded(record) ? record.ownerOctets() : null;
+      if (owner != null && Labels.of(owner) > MOST_LABELS) {
+        return Optional.of(
+            "it has a name with more than %d labels, and others would wait".formatted(MOST_LABELS));
+      }
+      if (owner != null && Labels.asterisks(owner) > MOST_ASTERISKS) {
         return Optional.of(
             "it has a name with more than %d labels \"*\", and others would wait"
                 .formatted(MOST_ASTERISKS));
       }
     }
     return Optional.empty();
-  }
-
-  /** What looks like such a label, wherever it is. */
-  private static int asterisks(byte[] octets) {
-    int found = 0;
-    for (int i = 1; i < octets.length; i++) {
-      found += octets[i] == '*' && octets[i - 1] == 1 ? 1 : 0;
-    }
-    return found;
   }
 
   private static boolean isAdded(RecordCursor record) {

@@ -61,21 +61,11 @@ public final class EmptiedNames {
   }
 
   /**
-   * How many times a name counts: BIND makes one more for each label {@code *}, and takes longer to
-   * pass one the more labels it has.
+   * How many times a name counts. BIND makes one more for each label {@code *}; an empty one for
+   * each other label may go with it; and it takes longer to pass one the more labels it has.
    */
   static int weight(Name name) {
-    return (1 + asterisks(name)) * Math.ceilDiv(name.labels(), LABELS_OF_ONE);
-  }
-
-  private static int asterisks(Name name) {
-    byte[] wire = name.toWire();
-    int asterisks = 0;
-    for (int at = 0; at < wire.length; at += wire[at] + 1) {
-      if (wire[at] == 1 && wire[at + 1] == '*') {
-        asterisks++;
-      }
-    }
-    return asterisks;
+    int depth = Math.ceilDiv(name.labels(), LABELS_OF_ONE);
+    return (1 + Labels.asterisks(name.toWire())) * depth * depth;
   }
 }

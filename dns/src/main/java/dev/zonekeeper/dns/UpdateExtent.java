@@ -30,12 +30,6 @@ public final class UpdateExtent {
 
   public static final int MOST_OF_A_NAME = TypesAtNames.OF_ALL * MOST_OF_A_TYPE;
 
-  /**
-   * So many times an MX record counts that is added, or written anew: {@code named} looks its
-   * exchanger up, past all names that it still keeps for a transfer of an older version.
-   */
-  public static final int OF_AN_MX = 20;
-
   private final byte[] update;
   private final Map<Name, Node> nodes = new NameMap<>();
 
@@ -212,7 +206,7 @@ public final class UpdateExtent {
     }
 
     int add(int type, String form) {
-      return type == Type.ANY ? 0 : rrsets.get(type).add(form, type == Type.MX ? OF_AN_MX : 1);
+      return type == Type.ANY ? 0 : rrsets.get(type).add(form);
     }
   }
 
@@ -232,11 +226,11 @@ public final class UpdateExtent {
       return gone;
     }
 
-    int add(String newForm, int ofEachAdded) {
-      int anew = form.equals(newForm) ? 0 : records;
+    int add(String newForm) {
+      int anew = form.equals(newForm) ? 0 : 2 * records;
       form = newForm;
       records = Math.min(records + 1, MOST_OF_A_TYPE);
-      return anew + (anew + 1) * ofEachAdded;
+      return 1 + anew;
     }
   }
 }

@@ -33,18 +33,13 @@ final class UpdateRecords {
 
   /** Whether it is one of the few types that are known here. */
   static boolean isUsual(int type) {
-    return type == Type.MX || nameAt(type) != UNKNOWN;
+    return nameAt(type) != UNKNOWN;
   }
 
   private static final int NONE = -1;
   private static final int UNKNOWN = -2;
 
-  /**
-   * Where the one name in data of that type begins.
-   *
-   * <p>MX is unknown on purpose: whether {@code named} takes one depends on the addresses of the
-   * name in it, so on what others change.
-   */
+  /** Where the one name in data of that type begins. */
   private static int nameAt(int type) {
     return switch (type) {
       case Type.A,
@@ -64,7 +59,7 @@ final class UpdateRecords {
           Type.URI ->
           NONE;
       case Type.CNAME, Type.DNAME, Type.NS, Type.PTR -> 0;
-      case Type.SVCB, Type.HTTPS -> 2;
+      case Type.MX, Type.SVCB, Type.HTTPS -> 2;
       case Type.SRV -> 6;
       default -> UNKNOWN;
     };

@@ -31,13 +31,13 @@ class EmptiedNamesTest {
   }
 
   @Test
-  void a_name_counts_once_for_each_eight_labels() {
+  void a_name_counts_with_the_square_of_its_labels_in_eights() {
     assertThat(emptiedBy(List.of(Samples.txt("x.".repeat(5) + "example.com.", 60, "")), List.of()))
         .isOne();
     assertThat(
             emptiedBy(
                 List.of(Samples.txt("*." + "x.".repeat(5) + "example.com.", 60, "")), List.of()))
-        .isEqualTo(2 * 2);
+        .isEqualTo(2 * 2 * 2);
   }
 
   /** Anybody may delete what is not there, and must not end others' transfers by that. */

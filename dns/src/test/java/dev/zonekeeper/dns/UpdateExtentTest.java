@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.DSRecord;
-import org.xbill.DNS.MXRecord;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
@@ -41,16 +40,6 @@ class UpdateExtentTest {
     assertThat(records()).isEqualTo(3);
     update.delete(name("another"));
     assertThat(records()).isEqualTo(8);
-  }
-
-  @Test
-  void an_mx_record_counts_more_also_if_it_is_only_written_anew() {
-    has(new MXRecord(HOST, DClass.IN, 60, 1, HOST));
-
-    update.add(new MXRecord(HOST, DClass.IN, 60, 2, HOST));
-    assertThat(records()).isEqualTo(20);
-    update.add(new MXRecord(HOST, DClass.IN, 600, 3, HOST));
-    assertThat(records()).isEqualTo(20 + 2 + 3 * 20);
   }
 
   /** named asks the policy about each record, each time. */
@@ -144,7 +133,7 @@ class UpdateExtentTest {
 
     update.delete(deep);
 
-    assertThat(records()).isEqualTo(1 + 2 * 13);
+    assertThat(records()).isEqualTo(1 + 2 * 13 * 13);
   }
 
   @Test

@@ -25,13 +25,15 @@ final class BareServer implements AutoCloseable {
   private Daemon named;
 
   BareServer(Path folder, String... zones) throws IOException {
-    this(folder, Map.of(), zones);
+    this(folder, "", Map.of(), zones);
   }
 
   /**
+   * @param options further ones, each with its semicolon
    * @param more further keys, with the rule of each that may change something
    */
-  BareServer(Path folder, Map<TsigKey, Optional<String>> more, String... zones) throws IOException {
+  BareServer(Path folder, String options, Map<TsigKey, Optional<String>> more, String... zones)
+      throws IOException {
     this.folder = folder;
     this.port = FreePorts.block(1);
     this.key = TsigKey.generate("its-key", new SecureRandom());
@@ -48,12 +50,12 @@ final class BareServer implements AutoCloseable {
         options {
           directory "%s"; pid-file none; session-keyfile none;
           listen-on port %d { 127.0.0.1; }; listen-on-v6 { none; };
-          recursion no; dnssec-validation no; notify no;
+          recursion no; dnssec-validation no; notify no; %s
           allow-transfer { key its-key; };
         };
         controls { };
         """
-            .formatted(folder, port));
+            .formatted(folder, port, options));
     for (String zone : zones) {
       Files.writeString(
           folder.resolve(zone + ".db"),

@@ -53,7 +53,8 @@ final class ClusterComparedTest {
     long seed = Long.getLong("compare.seed", new Random().nextLong());
     System.out.println("-Dcompare.seed=" + seed);
     Random random = new Random(seed);
-    try (BareServer bare = new BareServer(folder, RandomUpdates.KEYS, ZONE)) {
+    try (BareServer bare =
+        new BareServer(folder, "check-integrity no;", RandomUpdates.KEYS, ZONE)) {
       beginWith(folder.resolve(ZONE + ".db"));
       long end = System.nanoTime() + FOR.toNanos();
       do {

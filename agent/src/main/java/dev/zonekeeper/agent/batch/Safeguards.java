@@ -6,7 +6,6 @@ import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.TypesAtNames;
-import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
@@ -28,8 +27,8 @@ final class Safeguards {
   private static final ExtendedError TOO_LARGE =
       new ExtendedError(
           ExtendedError.PROHIBITED,
-          "it changes more than %d records at once (an MX counts %d), and others would wait: send it in parts"
-              .formatted(LargeChanges.MOST, UpdateExtent.OF_AN_MX));
+          "it changes more than %d records at once, and others would wait: send it in parts"
+              .formatted(LargeChanges.MOST));
 
   private static final ExtendedError TOO_MANY_TYPES =
       new ExtendedError(

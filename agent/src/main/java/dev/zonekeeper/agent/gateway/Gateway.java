@@ -254,7 +254,7 @@ public final class Gateway {
       return;
     }
     Optional<String> tooSlow =
-        AddedRecords.tooManyAsterisks(message).or(() -> AddedRecords.tooLongAList(message));
+        AddedRecords.tooManyLabels(message).or(() -> AddedRecords.tooLongAList(message));
     if (tooSlow.isPresent()) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());
       return;

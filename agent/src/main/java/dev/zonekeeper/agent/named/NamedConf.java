@@ -203,8 +203,9 @@ public final class NamedConf {
    * {@code tcp-clients} is high because transfers keep connections; {@code update-quota} because
    * BIND drops what is past it without an answer and the gateway has the limit that clients see.
    * {@code max-transfer-idle-out} is in minutes: who asks for transfers and does not read them
-   * would have all of {@code transfers-out} for an hour. The two checks that are off would only
-   * warn, and take a fifth of the time in which a new leader loads its zones.
+   * would have all of {@code transfers-out} for an hour. The checks that are off would only warn
+   * when a new leader loads its zones, and take time; {@code check-integrity} as much as a client
+   * likes, with one lookup for each MX, SRV and NS record.
    *
    * <p>The rates are low, and {@code notify-delay} is BIND's default, because each timer costs BIND
    * 9.18 up to 8 ms of processor time: it finds out whether one is due with a clock that moves
@@ -222,6 +223,7 @@ public final class NamedConf {
         minimal-responses yes;
         zone-statistics none;
         check-dup-records ignore;
+        check-integrity no;
         check-spf ignore;
         notify-delay 5;
         notify-rate 101;

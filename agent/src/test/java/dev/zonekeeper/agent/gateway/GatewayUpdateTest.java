@@ -42,6 +42,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /** Updates at the member that leads. */
 @Timeout(60)
@@ -379,6 +380,20 @@ class GatewayUpdateTest {
     assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.NOERROR);
 
     update.addRecord(Wire.address("x.*.y.*.*.b"), Section.UPDATE);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
+  }
+
+  @Test
+  void soIsANameOfFortyLabelsButNotItsDeletion() throws Exception {
+    Member leader = scene.leader(patient());
+    Record deep = Wire.address("a.".repeat(37) + "b");
+    Update update = new Update(Wire.ZONE);
+    update.add(Wire.address("a.".repeat(36) + "b"));
+    update.delete(deep);
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.NOERROR);
+
+    update.add(deep);
 
     assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
   }
