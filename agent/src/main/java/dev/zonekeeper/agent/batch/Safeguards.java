@@ -46,6 +46,15 @@ final class Safeguards {
           ExtendedError.PROHIBITED,
           "a name server of the zone would have a DS record, and BIND might not load it again");
 
+  /** The root zone has 13. */
+  private static final int MOST_NAME_SERVERS = 16;
+
+  private static final ExtendedError TOO_MANY_NAME_SERVERS =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "the zone would have more than %d name servers below its apex"
+              .formatted(MOST_NAME_SERVERS));
+
   private static final ExtendedError TOO_MANY_COPIES =
       new ExtendedError(
           ExtendedError.PROHIBITED,
@@ -121,6 +130,8 @@ final class Safeguards {
         why = TOO_MANY_TYPES;
       } else if (givesDsToNameServer(update, ds, arrived)) {
         why = DS_AT_NAME_SERVER;
+      } else if (ds.isConcerned() && hasTooManyNameServers(update)) {
+        why = TOO_MANY_NAME_SERVERS;
       } else if (largeChanges.isTooLarge(update, arrived)) {
         why = TOO_LARGE;
       } else if (mayHaveTooManyTypes
@@ -212,6 +223,16 @@ final class Safeguards {
     TypesAtNames types = TypesAtNames.addedBy(update.message());
     looks.lookAt(update, types.names(), Type.ANY, arrived, types::take);
     return types.areTooMany();
+  }
+
+  /** named looks each of them up after every update, and when it loads the zone. */
+  private boolean hasTooManyNameServers(ClientUpdate update)
+      throws IOException, InterruptedException {
+    DsAtNameServer all = dsAddedBy(List.of(update));
+    if (!all.servers().isEmpty()) {
+      zones.at(update.zone(), update.zone(), Type.NS).ifPresent(all::take);
+    }
+    return all.servers().size() > MOST_NAME_SERVERS;
   }
 
   private static DsAtNameServer dsAddedBy(List<ClientUpdate> updates) {

@@ -22,7 +22,7 @@ final class OldVersions {
   /** They take some 2 KB each; with another TTL for an RRset, one may take a hundred times that. */
   private static final int RECORDS_IN_ANY_CASE = 500;
 
-  /** To pass so many takes 4 ms, and each update has up to 100 name servers looked up. */
+  /** To pass so many takes 4 ms, and each update has the zone's name servers looked up. */
   private static final int MOST_NAMES_EMPTIED = 10_000;
 
   /** A transfer from this member's named. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
@@ -128,6 +130,23 @@ class SafeguardsTest {
     update.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
 
     assertThat(isRefused(update)).isTrue();
+  }
+
+  @Test
+  void a_zone_gets_sixteen_name_servers_in_it_and_others_elsewhere() throws Exception {
+    zone.has(IntStream.range(0, 15).mapToObj(i -> nameServer(Updates.name("ns" + i))).toList());
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(nameServer(Updates.name("ns15")));
+    update.add(nameServer(Name.fromConstantString("ns.elsewhere.invalid.")));
+    assertThat(isRefused(update)).isFalse();
+
+    update.add(nameServer(Updates.name("ns16")));
+
+    assertThat(isRefused(update)).isTrue();
+  }
+
+  private static Record nameServer(Name name) {
+    return new NSRecord(NamedFixture.ZONE, DClass.IN, 60, name);
   }
 
   /** Else one key would give named the next one each time that it has waited for the last. */
