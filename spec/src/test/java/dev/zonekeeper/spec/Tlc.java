@@ -125,7 +125,7 @@ record Tlc(Path folder, String module, Path configuration) {
             .redirectOutput(output.toFile())
             .start();
     try {
-      if (!tlc.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!endsWithin(atMost, tlc)) {
         tlc.destroyForcibly().waitFor();
       }
     } finally {
@@ -134,6 +134,19 @@ record Tlc(Path folder, String module, Path configuration) {
       delete(tmp);
     }
     return result(read(output));
+  }
+
+  /** One that others have kept from the processor is waited for up to three times more. */
+  private static boolean endsWithin(Duration limit, Process tlc) throws InterruptedException {
+    for (int i = 0; i < 4; i++) {
+      if (tlc.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        return true;
+      }
+      if (tlc.info().totalCpuDuration().orElse(limit).compareTo(limit.dividedBy(2)) > 0) {
+        break;
+      }
+    }
+    return false;
   }
 
   /** It is found soon: the best code would come too late. */
