@@ -11,7 +11,7 @@
   <artifactId>zonekeeper-e2e</artifactId>
   <properties>
     <!-- They take minutes: ./verify leaves them to its option for Kubernetes. -->
-    <excludedGroups>kubernetes</excludedGroups>
+    <excludedGroups>kubernetes,deep</excludedGroups>
     <!-- So many test classes run at a time, each with a cluster: they wait for it more than they work. -->
     <test.forks>2</test.forks>
   </properties>

@@ -10,6 +10,8 @@ import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
 import dev.zonekeeper.agent.named.NamedLog;
 import dev.zonekeeper.agent.named.Refused;
+import dev.zonekeeper.agent.named.Serving;
+import dev.zonekeeper.agent.named.SlowZones;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
 import java.io.IOException;
@@ -28,7 +30,8 @@ import org.xbill.DNS.Name;
 /**
  * Keeps this member's named running, in the role and with the zones it shall have. A named that
  * died is started again, with longer and longer pauses; one that does not answer, or does not
- * follow, is killed first.
+ * follow, is killed first. If it was at work all the while, the next may do without a zone: {@link
+ * SlowZones}.
  */
 final class NamedKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(NamedKeeper.class);
@@ -40,10 +43,6 @@ final class NamedKeeper {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
   private static final Duration ZONES_LIMIT = Duration.ofSeconds(30);
-
-  /** It loads ten times as many, where nothing else is to be done. */
-  private static final long BYTES_PER_MILLI = 2_000;
-
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
   /** What others want to know of it. */
@@ -67,6 +66,7 @@ final class NamedKeeper {
   private final ZoneFiles files;
   private final MemberHome home;
   private final NamedHealth probe;
+  private final SlowZones slow;
   private final Listener listener;
   private final ReentrantLock turn = new ReentrantLock();
   private volatile ZoneRole role = ZoneRole.SECONDARY;
@@ -75,6 +75,9 @@ final class NamedKeeper {
   private volatile Set<Name> answered;
   private volatile boolean healthy;
   private volatile boolean stopping;
+
+  /** The last named was given up, and may have been loading a zone. */
+  private volatile boolean wasAtWork;
 
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
@@ -90,6 +93,7 @@ final class NamedKeeper {
     this.files = files;
     this.home = home;
     this.probe = probe;
+    this.slow = new SlowZones(server.tools(), files, SlowZones.ALLOWANCE);
     this.plan = first;
     this.answered = first.names();
     this.listener = listener;
@@ -100,7 +104,7 @@ final class NamedKeeper {
     server.onExit(this::exited);
     server.log().onLine(errors::accept);
     server.log().onLine(this::look);
-    server.apply(role, plan.serving());
+    server.apply(role, serving(plan));
     server.start();
     healthy = true;
     listener.health(true);
@@ -174,6 +178,9 @@ final class NamedKeeper {
 
   /** Why named does not serve a zone that it should; empty if it could load it. */
   Optional<String> error(Name zone) {
+    if (slow.has(zone, plan.ids().getOrDefault(zone, ""))) {
+      return Optional.of("named needs too long to load it");
+    }
     return errors.of(zone).or(() -> Optional.ofNullable(server.refused().zones().get(zone)));
   }
 
@@ -188,13 +195,14 @@ final class NamedKeeper {
    * @return the zones that named cannot load
    */
   Set<Name> become(ZoneRole newRole) throws IOException, BadConfiguration, InterruptedException {
+    Duration before = processorTime();
     turn.lock();
     try {
       role = newRole;
       followsSoon &= newRole == ZoneRole.PRIMARY;
       long begun = System.nanoTime();
       errors.forget(plan.names());
-      server.apply(newRole, plan.serving());
+      server.apply(newRole, serving(plan));
       long told = System.nanoTime();
       Set<Name> missing = newRole == ZoneRole.PRIMARY ? awaitZones(plan.names()) : Set.of();
       LOG.info(
@@ -204,6 +212,13 @@ final class NamedKeeper {
           (told - begun) / 1_000_000,
           (System.nanoTime() - told) / 1_000_000);
       return missing;
+    } catch (IOException e) {
+      if (newRole == ZoneRole.PRIMARY && !followsSoon && hasWorkedLongSince(before)) {
+        LOG.warn("killing named, which is still loading");
+        wasAtWork = true;
+        server.kill();
+      }
+      throw e;
     } finally {
       turn.unlock();
     }
@@ -241,7 +256,30 @@ final class NamedKeeper {
   }
 
   private Duration timeToLoad(Set<Name> zones) {
-    return Duration.ofMillis(files.size(zones) / BYTES_PER_MILLI);
+    return SlowZones.timeToLoad(files.size(zones));
+  }
+
+  private Serving serving(ZonePlan of) {
+    return slow.leaveOut(of.serving());
+  }
+
+  /**
+   * Another member leads with the zone, so this one needs it, however long that takes.
+   *
+   * @return whether named was doing without it; {@link #applyAgain} gives it back
+   */
+  boolean needs(Name zone) {
+    return slow.forget(zone);
+  }
+
+  /** Has named do without the zones that are slow now, and no others. */
+  void applyAgain() throws IOException, BadConfiguration, InterruptedException {
+    turn.lock();
+    try {
+      server.apply(role, serving(plan));
+    } finally {
+      turn.unlock();
+    }
   }
 
   /**
@@ -263,7 +301,7 @@ final class NamedKeeper {
       either.addAll(next.names());
       answered = either;
       try {
-        server.apply(role, next.serving());
+        server.apply(role, serving(next));
         plan = next;
         files.areServed();
       } finally {
@@ -296,7 +334,7 @@ final class NamedKeeper {
   void prepareOtherRole() throws InterruptedException {
     ZoneRole other = role == ZoneRole.PRIMARY ? ZoneRole.SECONDARY : ZoneRole.PRIMARY;
     try {
-      Map<Name, String> refused = server.prepare(other, plan.serving()).all();
+      Map<Name, String> refused = server.prepare(other, serving(plan)).all();
       if (!refused.isEmpty()) {
         LOG.warn("as {} named would do without what it refuses: {}", other.inWords(), refused);
       }
@@ -322,8 +360,10 @@ final class NamedKeeper {
    * with transfers, and nobody waits for it: commits go on without a member that lags.
    */
   private void killLater() throws InterruptedException {
+    Duration before = processorTime();
     if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, AT_WORK_LIMIT)) {
       LOG.warn("killing named, which does not answer");
+      wasAtWork = hasWorkedLongSince(before);
       server.kill();
     }
   }
@@ -337,6 +377,10 @@ final class NamedKeeper {
 
   private boolean hasWorkedSince(Duration before) {
     return processorTime().compareTo(before) > 0;
+  }
+
+  private boolean hasWorkedLongSince(Duration before) {
+    return hasWorkedSince(before.plus(SlowZones.ALLOWANCE));
   }
 
   private Duration processorTime() {
@@ -369,6 +413,11 @@ final class NamedKeeper {
     Duration pause = FIRST_PAUSE;
     while (!stopping) {
       Thread.sleep(pause);
+      if (wasAtWork) {
+        wasAtWork = false;
+        doWithoutASlowZone();
+      }
+      long begun = System.nanoTime();
       try {
         server.start();
         setHealthy(true);
@@ -376,9 +425,22 @@ final class NamedKeeper {
         return;
       } catch (NamedFailure e) {
         LOG.error("named does not start: {}", e.getMessage());
+        wasAtWork = System.nanoTime() - begun > SlowZones.ALLOWANCE.toNanos();
         pause = pause.multipliedBy(2);
         pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
       }
+    }
+  }
+
+  private void doWithoutASlowZone() throws InterruptedException {
+    try {
+      Optional<Name> zone = slow.find(plan.zones());
+      if (zone.isPresent()) {
+        LOG.error("zone {}: named does without it, for it needs too long to load it", zone.get());
+        applyAgain();
+      }
+    } catch (IOException | BadConfiguration e) {
+      LOG.error("named cannot be spared a zone that is slow to load: {}", e.getMessage());
     }
   }
 

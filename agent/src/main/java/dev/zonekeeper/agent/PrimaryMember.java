@@ -288,6 +288,9 @@ final class PrimaryMember
   /** The leader has another catalog of zones, or names no ids: then it has none. */
   void catalogAsked(CommitRequest request) {
     leftToOthers.remove(request.zone());
+    if (named.needs(request.zone())) {
+      roleChanges.execute(() -> change(named::applyAgain));
+    }
     if (zones.isNews(request)) {
       if (lookWaits.compareAndSet(false, true)) {
         roleChanges.execute(() -> {

@@ -46,6 +46,7 @@ public final class NameServer implements AutoCloseable {
   private static final Duration LAST_PAUSE = Duration.ofMillis(32);
 
   private final NamedSettings settings;
+  private final NamedTools tools;
   private final TsigKey key;
   private final ConfigStore configuration;
   private final StartCheck startCheck;
@@ -74,6 +75,7 @@ public final class NameServer implements AutoCloseable {
 
   private NameServer(NamedSettings settings, NamedTools tools, TsigKey key, Clock clock) {
     this.settings = settings;
+    this.tools = tools;
     this.key = key;
     this.configuration = new ConfigStore(settings, new Checkconf(tools.checkconf()));
     InetSocketAddress control = new InetSocketAddress(Addresses.LOOPBACK, settings.rndcPort());
@@ -421,6 +423,11 @@ public final class NameServer implements AutoCloseable {
    */
   public Map<Name, ZoneSerial> serials(Collection<Name> zones, Duration within) throws IOException {
     return readiness.serials(zones, within);
+  }
+
+  /** The programs that belong to this named. */
+  public NamedTools tools() {
+    return tools;
   }
 
   /** Commands to this named. */

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  *
  * @param named the name server (Debian's package bind9)
  * @param checkconf named-checkconf (Debian's package bind9-utils)
+ * @param checkzone named-checkzone (the same)
  */
-public record NamedTools(Path named, Path checkconf) {
+public record NamedTools(Path named, Path checkconf, Path checkzone) {
   private static final List<Path> USUAL =
       Stream.of("/usr/sbin", "/usr/bin", "/usr/local/sbin", "/usr/local/bin", "/opt/bind9/sbin")
           .map(Path::of)
@@ -31,15 +32,16 @@ public record NamedTools(Path named, Path checkconf) {
               + named
               + "; install BIND 9.18 or later (Debian, Ubuntu: bind9; Fedora: bind)");
     }
-    Path folder = named.toAbsolutePath().getParent();
     return new NamedTools(
-        named,
-        findBeside(named, "named-checkconf")
-            .orElseThrow(() ->
-                new NamedFailure(
-                    "there is no named-checkconf in "
-                        + folder
-                        + " nor in the usual folders; install it (Debian, Ubuntu: bind9-utils; Fedora: bind)")));
+        named, utility(named, "named-checkconf"), utility(named, "named-checkzone"));
+  }
+
+  private static Path utility(Path named, String program) throws NamedFailure {
+    return findBeside(named, program)
+        .orElseThrow(() ->
+            new NamedFailure(
+                "there is no %s in %s nor in the usual folders; install it (Debian, Ubuntu: bind9-utils; Fedora: bind)"
+                    .formatted(program, named.toAbsolutePath().getParent())));
   }
 
   /** The named that the environment variable {@code ZONEKEEPER_NAMED} names, else the installed. */

@@ -256,7 +256,11 @@ public final class ZoneFiles {
 
   /** What named has to read to load the zones, in bytes. */
   public long size(Set<Name> zones) {
-    return zones.stream().mapToLong(zone -> fileSize(zone) + journalSize(zone)).sum();
+    return zones.stream().mapToLong(this::size).sum();
+  }
+
+  long size(Name zone) {
+    return fileSize(zone) + journalSize(zone);
   }
 
   /** Whether there is a file of the zone, or a journal. */
