@@ -1,11 +1,13 @@
 package dev.zonekeeper.agent;
 
-import dev.zonekeeper.agent.local.LocalNamed;
+import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,30 +27,54 @@ final class Serials {
 
   private static final long LONGEST_REST = 5_000_000_000L;
 
-  private final LocalNamed named;
+  /** Anybody may ask, and named drops others' updates with the questions that are too many. */
+  static final int LOOKS_AT_ONCE = 4;
+
+  /** What named has told, and when it was asked, by {@link System#nanoTime}. */
+  private record Look(long begun, Map<String, Long> serials) {}
+
+  private final LocalZones named;
+  private final Semaphore looks = new Semaphore(LOOKS_AT_ONCE, true);
   private final AtomicBoolean asking = new AtomicBoolean();
-  private volatile Map<String, Long> last = Map.of();
+  private volatile Look last = new Look(System.nanoTime(), Map.of());
   private volatile long notBefore = System.nanoTime();
 
-  Serials(LocalNamed named) {
+  Serials(LocalZones named) {
     this.named = named;
   }
 
   /** By zone, without the last dot; a zone that is not served is left out. */
   Map<String, Long> of(Set<Name> zones) {
     if (zones.size() <= FEW) {
-      return ask(zones);
+      return fresh(zones);
     }
     if (System.nanoTime() - notBefore >= 0 && asking.compareAndSet(false, true)) {
       Thread.ofVirtual().name("serials").start(() -> askAll(zones));
     }
-    return last;
+    return last.serials();
+  }
+
+  /** Those who have had to wait share a look that began after they came. */
+  private Map<String, Long> fresh(Set<Name> zones) {
+    long came = System.nanoTime();
+    looks.acquireUninterruptibly();
+    try {
+      Look known = last;
+      return (known.begun() - came > 0 ? known : look(zones)).serials();
+    } finally {
+      looks.release();
+    }
+  }
+
+  private Look look(Set<Name> zones) {
+    Look look = new Look(System.nanoTime(), ask(zones));
+    last = look;
+    return look;
   }
 
   private void askAll(Set<Name> zones) {
     try {
-      long begun = System.nanoTime();
-      last = ask(zones);
+      long begun = look(zones).begun();
       long took = System.nanoTime() - begun;
       notBefore = System.nanoTime() + Math.min(REST * took, LONGEST_REST);
     } finally {
@@ -70,6 +96,6 @@ final class Serials {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return serials;
+    return Collections.unmodifiableMap(serials);
   }
 }
