@@ -84,7 +84,8 @@ final class Follow implements AutoCloseable {
     this.follower = new Follower(leader, heed, resync, sender, patience, log, onLoss);
     this.log = log;
     server.log().onTransferEnd(this::transferEnded);
-    this.upstream = new Upstream(follower, named, resync, this::toLeader, keys);
+    this.upstream =
+        new Upstream(follower, named, resync, server.standstills(), this::toLeader, keys);
     this.upstreamPort =
         DnsServer.start(
             new InetSocketAddress(Addresses.LOOPBACK, port),

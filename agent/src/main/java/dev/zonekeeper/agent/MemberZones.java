@@ -341,7 +341,7 @@ final class MemberZones {
     LOG.warn("zone {}: its files are older than what named has, which writes them anew", zone);
     Duration within = Duration.ofNanos((deadline - System.nanoTime()) / 2);
     try {
-      parts.local().save(zone, within);
+      parts.local().write(zone, within);
       return true;
     } catch (IOException e) {
       LOG.error("zone {}: named does not write it: {}", zone, e.getMessage());

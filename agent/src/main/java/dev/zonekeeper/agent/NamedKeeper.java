@@ -43,6 +43,10 @@ final class NamedKeeper {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
   private static final Duration ZONES_LIMIT = Duration.ofSeconds(30);
+
+  /** Processor time. Of a named that is given up after less, nobody asks which zone it was at. */
+  private static final Duration LONG_WORK = Duration.ofSeconds(2);
+
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
   /** What others want to know of it. */
@@ -197,7 +201,7 @@ final class NamedKeeper {
   Set<Name> become(ZoneRole newRole) throws IOException, BadConfiguration, InterruptedException {
     Duration before = processorTime();
     turn.lock();
-    try {
+    try (var _ = server.standstills().changeOfRole()) {
       role = newRole;
       followsSoon &= newRole == ZoneRole.PRIMARY;
       long begun = System.nanoTime();
@@ -380,7 +384,7 @@ final class NamedKeeper {
   }
 
   private boolean hasWorkedLongSince(Duration before) {
-    return hasWorkedSince(before.plus(SlowZones.ALLOWANCE));
+    return hasWorkedSince(before.plus(LONG_WORK));
   }
 
   private Duration processorTime() {

@@ -14,6 +14,7 @@ import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.DsAtNameServer;
+import dev.zonekeeper.dns.SeedLimits;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
 import dev.zonekeeper.dns.net.Heap;
@@ -195,8 +196,9 @@ final class NewZones {
       boolean isBeingSigned = parts.local().isBeingSigned(name); // first: it may be done soon
       Signatures signatures = new Signatures();
       DsAtNameServer ds = new DsAtNameServer(name);
+      SeedLimits limits = new SeedLimits();
       Consumer<byte[]> onMessage = signatures::take;
-      if (!isGivenOut(name, onMessage.andThen(ds::take), wish)) {
+      if (!isGivenOut(name, onMessage.andThen(ds::take).andThen(limits::take), wish)) {
         continue;
       }
       SOARecord soa = parts.local().read(name, Optional.empty()).head();
@@ -217,13 +219,13 @@ final class NewZones {
             .signOfSigning(name)
             .map(type -> type + " at its apex")
             .or(() -> signatures.first().map(owner -> "RRSIG at " + owner.toString(true)))
+            .map(
+                "it is not signed, and has %s; sign it, or take the records of DNSSEC out"
+                    ::formatted)
+            .or(limits::objection)
+            .or(() -> tooManyServers(ds))
             .ifPresentOrElse(
-                sign ->
-                    refused.add(
-                        name,
-                        "it is not signed, and has %s; sign it, or take the records of DNSSEC out"
-                            .formatted(sign),
-                        wish),
+                why -> refused.add(name, why, wish),
                 () -> serials.put(name, ZoneSerials.after(earlier, epoch)));
       } else if (isBeingSigned) {
         refused.add(
@@ -241,6 +243,14 @@ final class NewZones {
       }
     }
     return serials;
+  }
+
+  private static Optional<String> tooManyServers(DsAtNameServer ds) {
+    return ds.servers().size() > DsAtNameServer.MOST_SERVERS
+        ? Optional.of(
+            "it has more than %d name servers below its apex"
+                .formatted(DsAtNameServer.MOST_SERVERS))
+        : Optional.empty();
   }
 
   private static String aboutDs(Name server) {

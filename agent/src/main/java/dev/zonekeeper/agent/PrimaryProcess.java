@@ -211,6 +211,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                     parts.files()::journalSize,
                     who -> counters.limits().reached(AtLimit.Limit.REWRITES, () -> who),
                     System::nanoTime),
+                parts.server().standstills(),
                 (key, zone) -> named.plan().hasRights(key, zone),
                 clientKeys::ring,
                 Clock.systemUTC(),

@@ -21,12 +21,12 @@ public final class AddedRecords {
       Map.ofEntries(
           Map.entry(Type.APL, 512),
           Map.entry(Type.ATMA, 512),
-          Map.entry(CSYNC, 512),
+          Map.entry(CSYNC, 64),
           Map.entry(Type.NSAP, 512),
           Map.entry(Type.NSEC, 512),
           Map.entry(Type.NSEC3, 512),
           Map.entry(Type.NXT, 512),
-          Map.entry(Type.WKS, 512),
+          Map.entry(Type.WKS, 136),
           Map.entry(Type.HIP, 4096),
           Map.entry(Type.HTTPS, 4096),
           Map.entry(Type.SVCB, 4096));
@@ -68,10 +68,14 @@ public final class AddedRecords {
    * takeover.
    */
   public static Optional<String> tooLongAList(byte[] update) {
-    RecordCursor record = new RecordCursor(update);
+    return tooLongAList(update, AddedRecords::isAdded);
+  }
+
+  static Optional<String> tooLongAList(byte[] message, Predicate<RecordCursor> which) {
+    RecordCursor record = new RecordCursor(message);
     while (record.next()) {
       int most = LONGEST.getOrDefault(record.type(), Integer.MAX_VALUE);
-      if (isAdded(record) && record.dataLength() > most) {
+      if (which.test(record) && record.dataLength() > most) {
         return Optional.of(
             "it has a %s record of more than %d octets, and others would wait"
                 .formatted(Type.string(record.type()), most));
@@ -86,9 +90,13 @@ public final class AddedRecords {
    * beside such names takes a time that grows with the square of their labels.
    */
   public static Optional<String> tooManyLabels(byte[] update) {
-    RecordCursor record = new RecordCursor(update);
+    return tooManyLabels(update, AddedRecords::isAdded);
+  }
+
+  static Optional<String> tooManyLabels(byte[] message, Predicate<RecordCursor> which) {
+    RecordCursor record = new RecordCursor(message);
     while (record.next()) {
-      byte[] owner = isAdded(record) ? record.ownerOctets() : null;
+      byte[] owner = which.test(record) ? record.ownerOctets() : null;
       if (owner != null && Labels.of(owner) > MOST_LABELS) {
         return Optional.of(
             "it has a name with more than %d labels, and others would wait".formatted(MOST_LABELS));

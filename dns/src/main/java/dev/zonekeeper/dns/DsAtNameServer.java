@@ -13,6 +13,12 @@ import org.xbill.DNS.Type;
  * that it writes, a primary reads it as glue, says "DS record at top of zone", and loads nothing.
  */
 public final class DsAtNameServer {
+  /**
+   * So many name servers a zone may have below its apex; the root zone has 13. BIND looks each up
+   * after every update, and when it loads the zone.
+   */
+  public static final int MOST_SERVERS = 16;
+
   private final Name zone;
   private final Set<Name> servers = NameMap.newSet();
   private final Set<Name> withDs = NameMap.newSet();

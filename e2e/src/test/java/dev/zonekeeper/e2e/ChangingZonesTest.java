@@ -241,6 +241,18 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
         .contains("its name server ns." + zone + " has a DS record");
   }
 
+  /** No update could add them, and with them one could hold up other zones. */
+  @Test
+  void and_those_that_are_past_the_limits_of_updates() throws Exception {
+    Path file = zoneFile("$GENERATE 0-1000 n$ DS \"" + DS + "\"", 1);
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("more than 1000 records of DNSSEC");
+
+    zoneFile("$GENERATE 1-16 @ NS ns$\n$GENERATE 1-16 ns$ A 192.0.2.$", 1);
+    assertThat(cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(2).err())
+        .contains("more than 16 name servers");
+  }
+
   @Test
   void no_update_gives_it_one_but_other_delegations_get_theirs() throws Exception {
     Path file = zoneFile("child NS ns.example.org.\nns.child A 192.0.2.1", 1);

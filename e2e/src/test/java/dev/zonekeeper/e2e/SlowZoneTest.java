@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,15 +53,5 @@ final class SlowZoneTest extends WithAZoneOfItsOwn {
     lead(standbys.getFirst());
     assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
     assertThat(atTheLeader("new")).containsExactly(ADDRESS);
-  }
-
-  private Path fileOf(String member) throws IOException {
-    try (Stream<Path> files = Files.list(cluster.folder(member).resolve("data/dyn"))) {
-      return files
-          .filter(file -> file.getFileName().toString().startsWith(zone))
-          .filter(file -> !file.toString().endsWith(".jnl"))
-          .findFirst()
-          .orElseThrow();
-    }
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,16 @@ abstract class WithAZoneOfItsOwn {
   List<String> atTheLeader(String label) {
     ClusterStatus status = cluster.awaitStatus("somebody leads", s -> s.leader() != null);
     return Answers.at(status.member(status.leader()).dnsAddress(), label + "." + zone, "A");
+  }
+
+  Path fileOf(String member) throws IOException {
+    try (Stream<Path> files = Files.list(cluster.folder(member).resolve("data/dyn"))) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith(zone))
+          .filter(file -> !file.toString().endsWith(".jnl"))
+          .findFirst()
+          .orElseThrow();
+    }
   }
 
   Path zoneFile(String lines, long serial) throws IOException {

@@ -24,6 +24,7 @@ final class Batch implements AutoCloseable {
     T send() throws NotSentException, OutcomeUnknownException, InterruptedException;
   }
 
+  private final Name zone;
   private final Commits.Applying change;
   private final List<Progress> clients;
   private long sentAt;
@@ -36,8 +37,13 @@ final class Batch implements AutoCloseable {
    */
   Batch(Commits commits, Name zone, Collection<Name> names, List<Progress> clients)
       throws NotCommittedException, InterruptedException {
+    this.zone = zone;
     this.change = commits.applying(zone, names);
     this.clients = clients;
+  }
+
+  Name zone() {
+    return zone;
   }
 
   /** Returns what named has said, which nobody may hear before {@link #commit}. */

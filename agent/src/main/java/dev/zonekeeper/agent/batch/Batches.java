@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
 import dev.zonekeeper.agent.log.LogLimit;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Replies;
@@ -53,6 +54,7 @@ public final class Batches implements Updates {
   private final Commits commits;
   private final Safeguards safeguards;
   private final Rewrites rewrites;
+  private final Standstills standstills;
   private final Judge judge;
   private final Replies replies;
   private final Supplier<KeyRing> keys;
@@ -87,6 +89,7 @@ public final class Batches implements Updates {
       NamedZones zones,
       Commits commits,
       Rewrites rewrites,
+      Standstills standstills,
       BiPredicate<Name, Name> hasRights,
       Supplier<KeyRing> keys,
       Clock clock,
@@ -95,6 +98,7 @@ public final class Batches implements Updates {
     this.named = new Doubts(named);
     this.commits = commits;
     this.rewrites = rewrites;
+    this.standstills = standstills;
     this.replies = new Replies(keys, clock);
     this.strangers = new Strangers(strangers, commits, replies);
     this.hasRights = hasRights;
@@ -186,14 +190,16 @@ public final class Batches implements Updates {
 
   private byte[] toNamed(Batch batch, byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (!places.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-      throw new NotSentException("named took no more updates for " + timeout);
-    }
-    try {
-      batch.failIfOvertaken();
-      return named.exchange(message, timeout);
-    } finally {
-      places.release();
+    try (var _ = standstills.change(batch.zone(), timeout)) {
+      if (!places.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw new NotSentException("named took no more updates for " + timeout);
+      }
+      try {
+        batch.failIfOvertaken();
+        return named.exchange(message, timeout);
+      } finally {
+        places.release();
+      }
     }
   }
 }

@@ -46,14 +46,11 @@ final class Safeguards {
           ExtendedError.PROHIBITED,
           "a name server of the zone would have a DS record, and BIND might not load it again");
 
-  /** The root zone has 13. */
-  private static final int MOST_NAME_SERVERS = 16;
-
   private static final ExtendedError TOO_MANY_NAME_SERVERS =
       new ExtendedError(
           ExtendedError.PROHIBITED,
           "the zone would have more than %d name servers below its apex"
-              .formatted(MOST_NAME_SERVERS));
+              .formatted(DsAtNameServer.MOST_SERVERS));
 
   private static final ExtendedError TOO_MANY_COPIES =
       new ExtendedError(
@@ -225,14 +222,13 @@ final class Safeguards {
     return types.areTooMany();
   }
 
-  /** named looks each of them up after every update, and when it loads the zone. */
   private boolean hasTooManyNameServers(ClientUpdate update)
       throws IOException, InterruptedException {
     DsAtNameServer all = dsAddedBy(List.of(update));
     if (!all.servers().isEmpty()) {
       zones.at(update.zone(), update.zone(), Type.NS).ifPresent(all::take);
     }
-    return all.servers().size() > MOST_NAME_SERVERS;
+    return all.servers().size() > DsAtNameServer.MOST_SERVERS;
   }
 
   private static DsAtNameServer dsAddedBy(List<ClientUpdate> updates) {

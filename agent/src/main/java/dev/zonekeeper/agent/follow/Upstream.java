@@ -1,5 +1,7 @@
 package dev.zonekeeper.agent.follow;
 
+import dev.zonekeeper.agent.named.Standstills;
+import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.Delta;
 import dev.zonekeeper.dns.TransferAnswer;
@@ -8,6 +10,7 @@ import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.Handler;
+import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +41,9 @@ public final class Upstream implements Handler {
   private static final Logger LOG = LoggerFactory.getLogger(Upstream.class);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(30);
+
+  /** For so long a named that has got changes counts as at work on them, also for {@link Heed}. */
+  private static final Duration APPLY_LIMIT = Duration.ofMinutes(2);
 
   private static final Duration FIRST_LOOK = Duration.ofMillis(5);
   private static final Duration LONGEST_LOOK = Duration.ofMillis(250);
@@ -71,6 +77,7 @@ public final class Upstream implements Handler {
   private final Follower follower;
   private final LocalZones named;
   private final Resync resync;
+  private final Standstills standstills;
   private final ToLeader leader;
   private final Supplier<ClusterKeys> keys;
 
@@ -93,11 +100,13 @@ public final class Upstream implements Handler {
       Follower follower,
       LocalZones named,
       Resync resync,
+      Standstills standstills,
       ToLeader leader,
       Supplier<ClusterKeys> keys) {
     this.follower = follower;
     this.named = named;
     this.resync = resync;
+    this.standstills = standstills;
     this.leader = leader;
     this.keys = keys;
   }
@@ -126,7 +135,7 @@ public final class Upstream implements Handler {
     Query query = new Query(message, bytes, key.get());
     switch (question.getType()) {
       case Type.SOA -> soa(query, exchange);
-      case Type.IXFR -> ixfr(query, exchange);
+      case Type.IXFR -> ixfrInTurn(query, exchange);
       case Type.AXFR -> relayTransfer(query, exchange, follower.relayBegins(query.zone()));
       default -> LOG.debug("named asks its primary for {}", question);
     }
@@ -162,7 +171,40 @@ public final class Upstream implements Handler {
     }
   }
 
-  private void ixfr(Query query, Exchange exchange) throws IOException, InterruptedException {
+  private void ixfrInTurn(Query query, Exchange exchange) throws IOException, InterruptedException {
+    try (var _ = standstills.change(query.zone(), TRANSFER_LIMIT)) {
+      OptionalLong serial = ixfr(query, exchange);
+      if (exchange.tcp() && serial.isPresent()) {
+        awaitApplied(query.zone(), serial.getAsLong(), exchange);
+      }
+    } catch (NotSentException e) {
+      exchange.abort();
+      throw e;
+    }
+  }
+
+  /** BIND 9.18 closes the connection when it has applied a transfer; 9.20 does 5 s later. */
+  private void awaitApplied(Name zone, long serial, Exchange exchange) throws InterruptedException {
+    ZoneSerial wanted = new ZoneSerial(serial);
+    long deadline = System.nanoTime() + APPLY_LIMIT.toNanos();
+    while (exchange.awaitEnd(LONGEST_LOOK) == Exchange.End.NOT_YET
+        && deadline - System.nanoTime() > 0) {
+      try {
+        if (named
+            .soa(zone)
+            .filter(soa -> wanted.isAfter(new ZoneSerial(soa.getSerial())))
+            .isEmpty()) {
+          return;
+        }
+      } catch (IOException e) {
+        LOG.debug("zone {}: named does not tell its serial", zone, e);
+      }
+    }
+  }
+
+  /** Returns the serial to which it leads, if that is known. */
+  private OptionalLong ixfr(Query query, Exchange exchange)
+      throws IOException, InterruptedException {
     Name zone = query.zone();
     // From here on nothing is logged that follows on what named has only until it gets this.
     Consumer<OptionalLong> end = follower.relayBegins(zone);
@@ -173,11 +215,11 @@ public final class Upstream implements Handler {
       }
     }
     if (changes.isEmpty()) {
-      relayTransfer(query, exchange, end);
-    } else {
-      end.accept(OptionalLong.empty());
-      answer(query, Delta.inTransferOrder(changes), exchange);
+      return relayTransfer(query, exchange, end);
     }
+    end.accept(OptionalLong.empty());
+    answer(query, Delta.inTransferOrder(changes), exchange);
+    return OptionalLong.of(changes.getLast().to().getSerial());
   }
 
   private static byte[] failure(Query query) {
@@ -196,7 +238,7 @@ public final class Upstream implements Handler {
     }
   }
 
-  private void relayTransfer(Query query, Exchange exchange, Consumer<OptionalLong> end)
+  private OptionalLong relayTransfer(Query query, Exchange exchange, Consumer<OptionalLong> end)
       throws IOException, InterruptedException {
     Relay relay = new Relay(query.zone(), query.bytes, exchange);
     try {
@@ -204,6 +246,7 @@ public final class Upstream implements Handler {
         throw new IOException("a transfer of " + query.zone() + " was asked for over UDP");
       }
       leader.pool().stream(query.bytes, TRANSFER_LIMIT, relay::pass);
+      return relay.progress.serial();
     } finally {
       end.accept(relay.progress.serial());
       relay.ended();

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -224,7 +225,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     setSerial(zone, now, step.value());
     if (step.isFarAfter(from)) {
       // BIND loads no file that is more than half a circle away from the end of its journal.
-      save(zone, SAVE_LIMIT);
+      write(zone, SAVE_LIMIT);
     }
     if (!step.equals(goal)) {
       raise(zone, presentSoa(zone), serial);
@@ -431,12 +432,31 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   @Override
   public long save(Name zone, Duration atMost) throws IOException, InterruptedException {
     long serial = presentSoa(zone).getSerial();
-    askToWrite(zone);
-    if (!files.durablySaved(zone, serial, atMost)) {
-      throw new IOException("named has not written serial " + serial + " in time");
+    if (!files.awaitTransferred(zone, new ZoneSerial(serial), atMost)) {
+      return write(zone, atMost);
     }
     files.noteJournal(zone, true); // a full transfer has taken it away
     return serial;
+  }
+
+  /**
+   * Has named write all of the zone to its file, and blocks until that is safe on the disk.
+   *
+   * @return the serial that is safe
+   * @throws IOException it did not come to that within the time
+   */
+  public long write(Name zone, Duration atMost) throws IOException, InterruptedException {
+    try (var _ = server.standstills().writing(zone)) {
+      long serial = presentSoa(zone).getSerial();
+      if (!files.savedSerial(zone).equals(OptionalLong.of(serial))) {
+        askToWrite(zone); // else named would keep that in mind for its next writing
+      }
+      if (!files.durablySaved(zone, serial, atMost)) {
+        throw new IOException("named has not written serial " + serial + " in time");
+      }
+      files.noteJournal(zone, true);
+      return serial;
+    }
   }
 
   /** named refuses while the zone waits for its turn to be written, which is as good. */

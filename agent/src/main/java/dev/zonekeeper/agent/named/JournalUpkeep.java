@@ -1,10 +1,13 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,6 +26,8 @@ import org.xbill.DNS.Name;
  *
  * <p>"A lot" is as much as the file itself, so that no more is written twice than once; but 4 MiB
  * at most.
+ *
+ * <p>The zone stands still meanwhile: {@link Standstills}.
  */
 public final class JournalUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
@@ -34,11 +39,20 @@ public final class JournalUpkeep {
   /** Octets, however large the file is: long records take a second for each MiB to be replayed. */
   public static final long MOST_GROWTH = 4 << 20;
 
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+
+  /** After so long changes go on in any case. */
+  private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(1);
+
   private final NameServer server;
   private final ZoneFiles files;
   private final Supplier<Set<Name>> zones;
   private final BooleanSupplier busy;
-  private final Map<Name, Long> sizeWhenSaved = new HashMap<>();
+  private final Map<Name, Long> sizeWhenSaved = new ConcurrentHashMap<>();
+  private final Set<Name> due = ConcurrentHashMap.newKeySet();
+
+  /** named writes one zone at a time; the others need not stand still until their turn. */
+  private final Semaphore turn = new Semaphore(1, true);
 
   /**
    * Makes it.
@@ -84,7 +98,7 @@ public final class JournalUpkeep {
   private void look(Name zone) throws IOException {
     files.noteJournal(zone, false);
     if (files.isCutOff(zone)) {
-      server.rndc().sync(zone);
+      writeSoon(zone);
     }
     long size = files.journalSize(zone);
     long saved = sizeWhenSaved.getOrDefault(zone, 0L);
@@ -92,9 +106,43 @@ public final class JournalUpkeep {
       sizeWhenSaved.put(zone, size); // BIND has shortened it
     } else if (size - saved >= LEAST_GROWTH
         && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
-      server.rndc().sync(zone);
-      sizeWhenSaved.put(zone, size);
-      LOG.debug("zone {}: written to its file after {} bytes of changes", zone, size - saved);
+      writeSoon(zone);
+    }
+  }
+
+  private void writeSoon(Name zone) {
+    if (due.add(zone)) {
+      Thread.ofVirtual().name("write-" + zone).start(() -> writeInTurn(zone));
+    }
+  }
+
+  private void writeInTurn(Name zone) {
+    turn.acquireUninterruptibly();
+    try {
+      if (!busy.getAsBoolean()) {
+        write(zone);
+      }
+    } catch (IOException e) {
+      LOG.debug("zone {}: it is not written to its file now: {}", zone, e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      turn.release();
+      due.remove(zone);
+    }
+  }
+
+  private void write(Name zone) throws IOException, InterruptedException {
+    try (var _ = server.standstills().writing(zone)) {
+      ZoneSerial served = server.serials(Set.of(zone), ANSWER_LIMIT).get(zone);
+      if (served == null) {
+        return;
+      }
+      sizeWhenSaved.put(zone, files.journalSize(zone));
+      if (!files.savedSerial(zone).equals(OptionalLong.of(served.value()))) {
+        server.rndc().sync(zone); // else named would keep that in mind for its next writing
+        files.awaitWriting(zone, served.value(), LONGEST_STANDSTILL);
+      }
     }
   }
 }

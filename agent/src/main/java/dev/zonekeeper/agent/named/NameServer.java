@@ -53,6 +53,7 @@ public final class NameServer implements AutoCloseable {
   private final Readiness readiness;
   private final Rndc rndc;
   private final NamedLog log = new NamedLog();
+  private final Standstills standstills = new Standstills();
   private final List<Consumer<ExitReason>> exitListeners = new CopyOnWriteArrayList<>();
 
   /** One at a time: start, stop, apply, prepare. */
@@ -428,6 +429,11 @@ public final class NameServer implements AutoCloseable {
   /** The programs that belong to this named. */
   public NamedTools tools() {
     return tools;
+  }
+
+  /** What changes of zones, and {@link Rndc#sync}, have to wait for. */
+  public Standstills standstills() {
+    return standstills;
   }
 
   /** Commands to this named. */

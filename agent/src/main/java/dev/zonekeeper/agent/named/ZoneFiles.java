@@ -4,7 +4,6 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ZoneFileName;
 import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -27,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,15 +43,8 @@ public final class ZoneFiles {
   private static final String QUARANTINE = "quarantine";
   private static final String SUFFIX = ".zone";
 
-  /**
-   * Another file could change later. And named checks no names that it generates itself: only the
-   * first leader might load them.
-   */
-  private static final Pattern NOT_IN_FULL = Pattern.compile("(?i)[$](INCLUDE|GENERATE)");
-
-  private static final int PART = 8192;
-
-  private static final Duration FIRST_POLL = Duration.ofMillis(5);
+  private static final Duration FIRST_POLL = Duration.ofMillis(2);
+  private static final Duration WRITING_LOOK = Duration.ofSeconds(1);
   private static final Duration LAST_POLL = Duration.ofMillis(160);
 
   private final Path workDir;
@@ -314,38 +305,19 @@ public final class ZoneFiles {
    * #beginNoMore}. Durable when {@link #force()} has returned.
    *
    * @param seedFile a zone file whose relative names are relative to the zone
-   * @throws IOException it cannot be copied, or is not written in full
+   * @throws IOException it cannot be copied, or has what {@link SeedText} refuses
    */
   public void begin(Name zone, String id, Path seedFile) throws IOException {
     if (!Files.isRegularFile(seedFile)) {
       throw new IOException(seedFile + " is not there, or is no file");
     }
-    checkIsInFull(seedFile);
+    SeedText.check(seedFile);
     Path file = workDir.resolve(relative(zone, id));
     if (Files.exists(file) || Files.exists(journal(file))) {
       quarantine(file, zone.toString(), "it was there when the zone began");
     }
     begun.add(file.getFileName().toString());
     copy(seedFile, file);
-  }
-
-  /** Of each line the start alone is kept: a file that is none of a zone may be one line. */
-  private static void checkIsInFull(Path seedFile) throws IOException {
-    try (InputStream in = Files.newInputStream(seedFile)) {
-      StringBuilder start = new StringBuilder();
-      for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
-        for (byte octet : part) {
-          if (octet == '\n' || octet == '\r' || (octet == '"' && start.isEmpty())) {
-            start.setLength(0);
-          } else if (start.length() < "$GENERATE".length()
-              && start.append((char) octet).charAt(0) == '$'
-              && NOT_IN_FULL.matcher(start).matches()) {
-            throw new IOException(
-                "%s has %s; write it in full, with named-checkzone -D".formatted(seedFile, start));
-          }
-        }
-      }
-    }
   }
 
   /** Of the zones that were begun the catalog has those that there will be. */
@@ -355,14 +327,24 @@ public final class ZoneFiles {
 
   /** Deletes what a named that was killed had begun to write. None may run. */
   static void deleteUnfinished(Path workDir) {
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(workDir.resolve(FOLDER), "tmp-" + "[a-zA-Z0-9]".repeat(10))) {
+    try (DirectoryStream<Path> all = unfinished(workDir)) {
       for (Path file : all) {
         Files.delete(file);
       }
     } catch (IOException e) {
       LOG.debug("unfinished zone files stay", e);
     }
+  }
+
+  private boolean isAnyUnfinished() throws IOException {
+    try (DirectoryStream<Path> all = unfinished(workDir)) {
+      return all.iterator().hasNext();
+    }
+  }
+
+  @SuppressWarnings("StreamResourceLeak") // the callers close it
+  private static DirectoryStream<Path> unfinished(Path workDir) throws IOException {
+    return Files.newDirectoryStream(workDir.resolve(FOLDER), "tmp-" + "[a-zA-Z0-9]".repeat(10));
   }
 
   /**
@@ -465,9 +447,46 @@ public final class ZoneFiles {
         return false;
       }
       Thread.sleep(poll);
-      poll = poll.compareTo(LAST_POLL) < 0 ? poll.multipliedBy(2) : LAST_POLL;
+      poll = poll.compareTo(LAST_POLL) < 0 ? poll.plus(poll.dividedBy(4)) : LAST_POLL;
     }
     return false;
+  }
+
+  /**
+   * Waits for the writing that named begins by itself after a full transfer. Asked for another
+   * meanwhile, it would do what {@link Standstills} prevents.
+   *
+   * @param served the serial that named has
+   * @return whether that is safe on the disk now, in the file, or in it and its journal
+   * @throws IOException a writing is still under way after that time
+   */
+  public boolean awaitTransferred(Name zone, ZoneSerial served, Duration within)
+      throws IOException, InterruptedException {
+    OptionalLong changedSince = JournalNotes.beginning(journal(zone));
+    return awaitWriting(zone, changedSince.orElse(served.value()), within)
+        && (changedSince.isEmpty() || JournalNotes.leadsTo(journal(zone), served));
+  }
+
+  /**
+   * Waits until the file has that serial, or named has given up: of a writing that fails it says
+   * nothing, but it has no file under way then.
+   *
+   * @return whether the file has it, durably
+   * @throws IOException it is still under way after that time
+   */
+  boolean awaitWriting(Name zone, long serial, Duration within)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + within.toNanos();
+    while (!durablySaved(zone, serial, WRITING_LOOK)) {
+      if (!isAnyUnfinished()) {
+        return false;
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        throw new IOException("named is still writing the file of " + zone);
+      }
+      Thread.sleep(FIRST_POLL); // the zone may have gone
+    }
+    return true;
   }
 
   private static void force(Path path) throws IOException {

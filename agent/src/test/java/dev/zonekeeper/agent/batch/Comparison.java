@@ -11,6 +11,7 @@ import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.Serving;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.agent.named.ZoneRole;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -128,6 +129,7 @@ final class Comparison implements AutoCloseable {
             Soa.NONE,
             new FakeCommits(),
             new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
+            new Standstills(),
             (key, zone) -> true,
             () -> RING,
             Clock.systemUTC(),

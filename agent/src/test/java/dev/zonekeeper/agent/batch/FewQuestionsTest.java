@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.agent.gateway.Updates.Station;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Clock;
@@ -88,6 +89,7 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
         this,
         commits,
         new Rewrites(_ -> 0, _ -> 0, _ -> {}, System::nanoTime),
+        new Standstills(),
         (key, zone) -> hasRights,
         () -> Updates.RING,
         Clock.systemUTC(),

@@ -4,6 +4,7 @@ import static dev.zonekeeper.agent.batch.Updates.UNSEEN;
 import static dev.zonekeeper.agent.batch.Updates.WAITS;
 
 import dev.zonekeeper.agent.gateway.FakeCommits;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.Exchanger;
 import java.io.IOException;
@@ -40,6 +41,7 @@ abstract class WithBatches {
   final FakeCommits commits = new FakeCommits();
   final Soa soa = new Soa();
   final List<Name> tooLarge = new ArrayList<>();
+  final Standstills standstills = new Standstills();
   final Batches batches =
       new Batches(
           gate,
@@ -47,6 +49,7 @@ abstract class WithBatches {
           soa,
           commits,
           new Rewrites(_ -> fileSize, _ -> journalSize.get(), _ -> {}, System::nanoTime),
+          standstills,
           (key, zone) -> hasRights,
           () -> Updates.RING,
           ((InstantSource) () -> time.instant()).withZone(ZoneOffset.UTC),

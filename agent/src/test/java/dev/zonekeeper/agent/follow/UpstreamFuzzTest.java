@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.zonekeeper.agent.elect.LeaseFollower;
 import dev.zonekeeper.agent.home.MemberHome;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Delta;
@@ -83,6 +84,7 @@ class UpstreamFuzzTest {
             follower,
             named,
             resync,
+            new Standstills(),
             () -> {
               throw new IOException("nobody leads");
             },
@@ -193,6 +195,11 @@ class UpstreamFuzzTest {
 
       @Override
       public void abort() {}
+
+      @Override
+      public End awaitEnd(Duration atMost) {
+        return End.BY_CLIENT;
+      }
     };
   }
 

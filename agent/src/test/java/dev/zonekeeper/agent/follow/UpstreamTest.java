@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.elect.LeaseFollower;
 import dev.zonekeeper.agent.home.MemberHome;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.Sender;
 import dev.zonekeeper.dns.TransferAnswer;
@@ -85,7 +86,13 @@ class UpstreamTest {
             Optional.empty(),
             z -> false);
     upstream =
-        new Upstream(follower, named, resync, () -> pool, () -> new ClusterKeys(List.of(CLUSTER)));
+        new Upstream(
+            follower,
+            named,
+            resync,
+            new Standstills(),
+            () -> pool,
+            () -> new ClusterKeys(List.of(CLUSTER)));
     connection = new Socket(InetAddress.getLoopbackAddress(), server(upstream).address().getPort());
     opened.add(connection);
   }

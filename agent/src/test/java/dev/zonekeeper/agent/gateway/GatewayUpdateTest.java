@@ -360,12 +360,12 @@ class GatewayUpdateTest {
 
   /** As CSYNC with thousands of types: each named would work on it for seconds. */
   @ParameterizedTest
-  @ValueSource(ints = {62, Type.ATMA})
-  void aRecordWithAVeryLongListIsRefused(int type) throws Exception {
+  @CsvSource({"62, 65", "34, 513"})
+  void aRecordWithAVeryLongListIsRefused(int type, int octets) throws Exception {
     Member leader = scene.leader(patient());
     Message update = update(7);
     update.addRecord(
-        Record.newRecord(Wire.ZONE, type, DClass.IN, 60, new byte[513]), Section.UPDATE);
+        Record.newRecord(Wire.ZONE, type, DClass.IN, 60, new byte[octets]), Section.UPDATE);
 
     assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
     assertThat(leader.named.received()).isEmpty();

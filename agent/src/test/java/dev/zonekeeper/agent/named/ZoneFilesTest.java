@@ -151,6 +151,21 @@ class ZoneFilesTest {
     assertThat(files.exist(ZONE)).isFalse();
   }
 
+  @Test
+  void soIsOneWithHundredsOfTypes() throws Exception {
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < 2 * SeedText.MOST_NUMBERED_TYPES; i++) {
+      text.append("a (type%d)\\# 0\n".formatted(1000 + i / 2));
+    }
+    Path seed = Files.writeString(folder.resolve("seed"), text);
+    files.begin(ZONE, "6", seed);
+
+    Files.writeString(seed, text + "a\tTYPE999\t\\# 0\n");
+
+    assertThatThrownBy(() -> files.begin(ZONE, "7", seed))
+        .hasMessageContaining("more than 500 different types");
+  }
+
   /** As in {@code "seed": "seeds/"}, whose file's name was forgotten. */
   @Test
   void aSeedThatIsAFolderIsRefusedAsAnyThatCannotBeRead() {
