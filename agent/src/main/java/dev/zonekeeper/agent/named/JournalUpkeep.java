@@ -41,8 +41,8 @@ public final class JournalUpkeep {
 
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
 
-  /** After so long changes go on in any case. */
-  private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(1);
+  /** After so long nobody waits for one any more. */
+  private static final Duration LONGEST_WRITING = Duration.ofMinutes(1);
 
   private final NameServer server;
   private final ZoneFiles files;
@@ -119,6 +119,7 @@ public final class JournalUpkeep {
   private void writeInTurn(Name zone) {
     turn.acquireUninterruptibly();
     try {
+      awaitOtherWritings();
       if (!busy.getAsBoolean()) {
         write(zone);
       }
@@ -132,17 +133,26 @@ public final class JournalUpkeep {
     }
   }
 
+  /** Those that named has begun by itself: the zone would stand still for them, too. */
+  private void awaitOtherWritings() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + LONGEST_WRITING.toNanos();
+    while (files.isAnyUnfinished() && deadline - System.nanoTime() > 0) {
+      Thread.sleep(LOOK_EVERY);
+    }
+  }
+
   private void write(Name zone) throws IOException, InterruptedException {
     try (var _ = server.standstills().writing(zone)) {
       ZoneSerial served = server.serials(Set.of(zone), ANSWER_LIMIT).get(zone);
       if (served == null) {
         return;
       }
-      sizeWhenSaved.put(zone, files.journalSize(zone));
+      long size = files.journalSize(zone);
       if (!files.savedSerial(zone).equals(OptionalLong.of(served.value()))) {
         server.rndc().sync(zone); // else named would keep that in mind for its next writing
-        files.awaitWriting(zone, served.value(), LONGEST_STANDSTILL);
+        files.awaitWriting(zone, served.value(), LONGEST_WRITING);
       }
+      sizeWhenSaved.put(zone, size);
     }
   }
 }

@@ -336,7 +336,8 @@ public final class ZoneFiles {
     }
   }
 
-  private boolean isAnyUnfinished() throws IOException {
+  /** Whether named is writing the file of some zone. */
+  boolean isAnyUnfinished() throws IOException {
     try (DirectoryStream<Path> all = unfinished(workDir)) {
       return all.iterator().hasNext();
     }

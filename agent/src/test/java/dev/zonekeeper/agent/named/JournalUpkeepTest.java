@@ -121,6 +121,28 @@ class JournalUpkeepTest {
     assertThat(files.durablySaved(ZONE, serial, LIMIT)).as("afterwards").isTrue();
   }
 
+  @Test
+  void noZoneStandsStillForTheWritingOfAnother() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    addTexts(server, 'a', 1200);
+    long serial = NamedFixture.serial(server, ZONE).orElseThrow();
+    Path another = Files.createFile(files.file(ZONE).resolveSibling("tmp-0123456789"));
+
+    upkeep.look();
+
+    await("it is not asked for meanwhile")
+        .during(AS_LONG_AS_IT_TAKES)
+        .until(() -> files.savedSerial(ZONE).orElseThrow() == 1);
+    server.standstills().change(ZONE, Duration.ZERO).close();
+
+    Files.delete(another);
+
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).as("afterwards").isTrue();
+  }
+
   /** In messages of many records; each is one serial and one change in the journal. */
   private void addTexts(NameServer server, char first, int count) throws Exception {
     for (int done = 0; done < count; done += 100) {
