@@ -7,6 +7,7 @@ import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.agent.named.NameServer;
+import dev.zonekeeper.agent.named.Replacement;
 import dev.zonekeeper.agent.named.RndcException;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -446,7 +447,8 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
    * @throws IOException it did not come to that within the time
    */
   public long write(Name zone, Duration atMost) throws IOException, InterruptedException {
-    try (var _ = server.standstills().writing(zone)) {
+    try (var replacement = new Replacement(files.file(zone));
+        var _ = server.standstills().writing(zone)) {
       long serial = presentSoa(zone).getSerial();
       if (!files.savedSerial(zone).equals(OptionalLong.of(serial))) {
         askToWrite(zone); // else named would keep that in mind for its next writing
@@ -454,6 +456,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
       if (!files.durablySaved(zone, serial, atMost)) {
         throw new IOException("named has not written serial " + serial + " in time");
       }
+      replacement.pause();
       files.noteJournal(zone, true);
       return serial;
     }

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -52,7 +55,14 @@ public final class JournalUpkeep {
   private final Set<Name> due = ConcurrentHashMap.newKeySet();
 
   /** named writes one zone at a time; the others need not stand still until their turn. */
-  private final Semaphore turn = new Semaphore(1, true);
+  private final Executor inTurn =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          10,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().name("write-zones").daemon().factory());
 
   /**
    * Makes it.
@@ -107,17 +117,18 @@ public final class JournalUpkeep {
     } else if (size - saved >= LEAST_GROWTH
         && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
       writeSoon(zone);
+    } else if (size > saved && sizeWhenSaved.containsKey(zone) && files.mayHaveAHole(zone)) {
+      writeSoon(zone);
     }
   }
 
   private void writeSoon(Name zone) {
     if (due.add(zone)) {
-      Thread.ofVirtual().name("write-" + zone).start(() -> writeInTurn(zone));
+      inTurn.execute(() -> writeInTurn(zone));
     }
   }
 
   private void writeInTurn(Name zone) {
-    turn.acquireUninterruptibly();
     try {
       awaitOtherWritings();
       if (!busy.getAsBoolean()) {
@@ -128,7 +139,6 @@ public final class JournalUpkeep {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      turn.release();
       due.remove(zone);
     }
   }
@@ -142,7 +152,8 @@ public final class JournalUpkeep {
   }
 
   private void write(Name zone) throws IOException, InterruptedException {
-    try (var _ = server.standstills().writing(zone)) {
+    try (var replacement = new Replacement(files.file(zone));
+        var _ = server.standstills().writing(zone)) {
       ZoneSerial served = server.serials(Set.of(zone), ANSWER_LIMIT).get(zone);
       if (served == null) {
         return;
@@ -151,6 +162,7 @@ public final class JournalUpkeep {
       if (!files.savedSerial(zone).equals(OptionalLong.of(served.value()))) {
         server.rndc().sync(zone); // else named would keep that in mind for its next writing
         files.awaitWriting(zone, served.value(), LONGEST_WRITING);
+        replacement.pause();
       }
       sizeWhenSaved.put(zone, size);
     }

@@ -4,7 +4,9 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ZoneFileName;
 import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -333,6 +336,14 @@ public final class ZoneFiles {
       }
     } catch (IOException e) {
       LOG.debug("unfinished zone files stay", e);
+    }
+  }
+
+  /** Whether named has written the zone in the style that {@link Standstills} is to prevent. */
+  boolean mayHaveAHole(Name zone) throws IOException {
+    byte[] sign = "$ORIGIN .\n".getBytes(StandardCharsets.US_ASCII);
+    try (InputStream in = Files.newInputStream(file(zone))) {
+      return Arrays.equals(in.readNBytes(sign.length), sign);
     }
   }
 

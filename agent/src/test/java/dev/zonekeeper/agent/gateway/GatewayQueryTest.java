@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.net.ServerLimits;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -83,10 +84,12 @@ class GatewayQueryTest {
     byte[] asked = withEdns(query(7, HOST, Type.NULL), 1232).toWire();
     int fit = ServerLimits.DEFAULT.inFlightBytes() / 4 / answer(asked, large).length;
     leader.commits.hold();
-    for (int i = 0; i < fit; i++) {
+    for (int i = 1; i <= fit; i++) { // one by one: they are more than may be at named at once
       scene.tcp(leader).send(asked);
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .until(leader.commits::waiting, Integer.valueOf(i)::equals);
     }
-    await().until(() -> leader.commits.waiting() == fit);
     Client client = scene.tcp(leader);
 
     assertThat(Wire.why(client.ask(asked))).contains("too many long answers");

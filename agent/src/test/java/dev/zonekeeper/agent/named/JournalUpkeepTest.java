@@ -143,6 +143,27 @@ class JournalUpkeepTest {
     assertThat(files.durablySaved(ZONE, serial, LIMIT)).as("afterwards").isTrue();
   }
 
+  @Test
+  void aFileInTheStyleThatMayHaveAHoleIsWrittenAnewAfterTheNextChange() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    addTexts(server, 'a', 1200);
+    upkeep.look();
+    long serial = NamedFixture.serial(server, ZONE).orElseThrow();
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
+    server.standstills().change(ZONE, LIMIT).close();
+    Files.writeString(files.file(ZONE), "$ORIGIN .\n" + Files.readString(files.file(ZONE)));
+    addTexts(server, 'b', 1);
+
+    await()
+        .until(() -> {
+          upkeep.look();
+          return !files.mayHaveAHole(ZONE);
+        });
+  }
+
   /** In messages of many records; each is one serial and one change in the journal. */
   private void addTexts(NameServer server, char first, int count) throws Exception {
     for (int done = 0; done < count; done += 100) {
