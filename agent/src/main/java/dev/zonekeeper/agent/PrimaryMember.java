@@ -179,8 +179,10 @@ final class PrimaryMember
   private void promote(long epoch) {
     try {
       long begun = System.nanoTime();
-      if (!follow.follower().lead(PULL_LIMIT)) {
-        throw new IOException("named does not have all that this member has confirmed");
+      try (var _ = parts.server().standstills().changeOfRole()) { // a writing holds up the pull
+        if (!follow.follower().lead(PULL_LIMIT)) {
+          throw new IOException("named does not have all that this member has confirmed");
+        }
       }
       LOG.info(
           "named has all that this member has confirmed, {} ms later",
