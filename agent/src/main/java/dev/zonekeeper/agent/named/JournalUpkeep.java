@@ -117,7 +117,7 @@ public final class JournalUpkeep {
     } else if (size - saved >= LEAST_GROWTH
         && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
       writeSoon(zone);
-    } else if (size > saved && sizeWhenSaved.containsKey(zone) && files.mayHaveAHole(zone)) {
+    } else if (size > saved && files.mayHaveAHole(zone)) {
       writeSoon(zone);
     }
   }

@@ -475,7 +475,10 @@ public final class ZoneFiles {
   public boolean awaitTransferred(Name zone, ZoneSerial served, Duration within)
       throws IOException, InterruptedException {
     OptionalLong changedSince = JournalNotes.beginning(journal(zone));
-    return awaitWriting(zone, changedSince.orElse(served.value()), within)
+    long transferred = changedSince.orElse(served.value());
+    Duration inLine = within.dividedBy(3); // between those of other zones none is under way
+    return (durablySaved(zone, transferred, inLine)
+            || awaitWriting(zone, transferred, within.minus(inLine)))
         && (changedSince.isEmpty() || JournalNotes.leadsTo(journal(zone), served));
   }
 

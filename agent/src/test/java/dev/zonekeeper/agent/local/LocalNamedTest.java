@@ -61,7 +61,7 @@ class LocalNamedTest {
     assertThat(NamedFixture.serial(server, ZONE)).as("after a crash").hasValue(serial);
 
     raiseByOne();
-    local.save(ZONE, LIMIT);
+    local.write(ZONE, LIMIT);
     assertThat(files.hasLostJournal(ZONE)).isFalse();
     long last = raiseByOne();
     startAgain();
