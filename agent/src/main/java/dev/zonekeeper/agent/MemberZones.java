@@ -3,6 +3,7 @@ package dev.zonekeeper.agent;
 import dev.zonekeeper.agent.commit.CommitDesk;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.named.ZoneRole;
+import dev.zonekeeper.agent.named.ZoneWriter;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
@@ -341,7 +342,7 @@ final class MemberZones {
     LOG.warn("zone {}: its files are older than what named has, which writes them anew", zone);
     Duration within = Duration.ofNanos((deadline - System.nanoTime()) / 2);
     try {
-      parts.local().write(zone, within);
+      new ZoneWriter(parts.server(), parts.files()).write(zone, within);
       return true;
     } catch (IOException e) {
       LOG.error("zone {}: named does not write it: {}", zone, e.getMessage());

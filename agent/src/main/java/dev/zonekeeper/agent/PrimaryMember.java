@@ -184,10 +184,12 @@ final class PrimaryMember
           throw new IOException("named does not have all that this member has confirmed");
         }
       }
+      Set<Name> damaged = follow.follower().damaged();
       LOG.info(
-          "named has all that this member has confirmed, {} ms later",
+          "named has all that this member has confirmed{}, {} ms later",
+          damaged.isEmpty() ? "" : " but for " + damaged,
           (System.nanoTime() - begun) / 1_000_000);
-      leadWithout(zones.lead(election.standing().inSyncUntilNow(), follow.follower().damaged()));
+      leadWithout(zones.lead(election.standing().inSyncUntilNow(), damaged));
       dataCheck.isOver();
       election.post(new Event.Promoted(epoch));
       named.prepareOtherRole();

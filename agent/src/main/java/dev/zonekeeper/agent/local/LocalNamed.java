@@ -7,9 +7,8 @@ import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.agent.named.NameServer;
-import dev.zonekeeper.agent.named.Replacement;
-import dev.zonekeeper.agent.named.RndcException;
 import dev.zonekeeper.agent.named.ZoneFiles;
+import dev.zonekeeper.agent.named.ZoneWriter;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.Delta;
@@ -25,12 +24,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -52,7 +48,6 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /** Talks DNS with the member's own named over connections that are kept open. */
 public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalNamed.class);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
   private static final Duration SAVE_LIMIT = Duration.ofSeconds(10);
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(30);
@@ -78,6 +73,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   private final Semaphore longReads = new Semaphore(LONG_READS, true);
   private final NameServer server;
   private final ZoneFiles files;
+  private final ZoneWriter writer;
   private final DnsPool pool;
   private final LoopbackUdp udp;
 
@@ -89,6 +85,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   public LocalNamed(NameServer server, ZoneFiles files, DnsPool pool) {
     this.server = server;
     this.files = files;
+    this.writer = new ZoneWriter(server, files);
     this.pool = pool;
     this.udp = new LoopbackUdp(pool.address(), 2, pool);
   }
@@ -226,7 +223,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     setSerial(zone, now, step.value());
     if (step.isFarAfter(from)) {
       // BIND loads no file that is more than half a circle away from the end of its journal.
-      write(zone, SAVE_LIMIT);
+      writer.write(zone, SAVE_LIMIT);
     }
     if (!step.equals(goal)) {
       raise(zone, presentSoa(zone), serial);
@@ -432,46 +429,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public long save(Name zone, Duration atMost) throws IOException, InterruptedException {
-    long serial = presentSoa(zone).getSerial();
-    if (!files.awaitTransferred(zone, new ZoneSerial(serial), atMost)) {
-      return write(zone, atMost);
-    }
-    files.noteJournal(zone, true); // a full transfer has taken it away
-    return serial;
-  }
-
-  /**
-   * Has named write all of the zone to its file, and blocks until that is safe on the disk.
-   *
-   * @return the serial that is safe
-   * @throws IOException it did not come to that within the time
-   */
-  public long write(Name zone, Duration atMost) throws IOException, InterruptedException {
-    try (var replacement = new Replacement(files.file(zone));
-        var _ = server.standstills().writing(zone)) {
-      long serial = presentSoa(zone).getSerial();
-      if (!files.savedSerial(zone).equals(OptionalLong.of(serial))) {
-        askToWrite(zone); // else named would keep that in mind for its next writing
-      }
-      if (!files.durablySaved(zone, serial, atMost)) {
-        throw new IOException("named has not written serial " + serial + " in time");
-      }
-      replacement.pause();
-      files.noteJournal(zone, true);
-      return serial;
-    }
-  }
-
-  /** named refuses while the zone waits for its turn to be written, which is as good. */
-  private void askToWrite(Name zone) throws IOException {
-    try {
-      server.rndc().sync(zone);
-    } catch (RndcException e) {
-      if (!e.refused()) {
-        throw e;
-      }
-      LOG.debug("zone {}: {}", zone, e.getMessage());
-    }
+    return writer.saveTransferred(zone, atMost);
   }
 
   @Override

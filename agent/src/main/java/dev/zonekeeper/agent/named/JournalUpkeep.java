@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.named;
 
-import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -42,13 +41,15 @@ public final class JournalUpkeep {
   /** Octets, however large the file is: long records take a second for each MiB to be replayed. */
   public static final long MOST_GROWTH = 4 << 20;
 
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+  /** What a named that writes no other zone gets to begin with this one. */
+  private static final Duration TO_BEGIN = Duration.ofSeconds(1);
 
   /** After so long nobody waits for one any more. */
   private static final Duration LONGEST_WRITING = Duration.ofMinutes(1);
 
   private final NameServer server;
   private final ZoneFiles files;
+  private final ZoneWriter writer;
   private final Supplier<Set<Name>> zones;
   private final BooleanSupplier busy;
   private final Map<Name, Long> sizeWhenSaved = new ConcurrentHashMap<>();
@@ -74,6 +75,7 @@ public final class JournalUpkeep {
       NameServer server, ZoneFiles files, Supplier<Set<Name>> zones, BooleanSupplier busy) {
     this.server = server;
     this.files = files;
+    this.writer = new ZoneWriter(server, files);
     this.zones = zones;
     this.busy = busy;
   }
@@ -151,20 +153,10 @@ public final class JournalUpkeep {
     }
   }
 
+  /** A writing that named gives up is not asked for again until the journal has grown anew. */
   private void write(Name zone) throws IOException, InterruptedException {
-    try (var replacement = new Replacement(files.file(zone));
-        var _ = server.standstills().writing(zone)) {
-      ZoneSerial served = server.serials(Set.of(zone), ANSWER_LIMIT).get(zone);
-      if (served == null) {
-        return;
-      }
-      long size = files.journalSize(zone);
-      if (!files.savedSerial(zone).equals(OptionalLong.of(served.value()))) {
-        server.rndc().sync(zone); // else named would keep that in mind for its next writing
-        files.awaitWriting(zone, served.value(), LONGEST_WRITING);
-        replacement.pause();
-      }
-      sizeWhenSaved.put(zone, size);
-    }
+    long size = files.journalSize(zone);
+    OptionalLong _ = writer.tryToWrite(zone, TO_BEGIN, LONGEST_WRITING);
+    sizeWhenSaved.put(zone, size);
   }
 }

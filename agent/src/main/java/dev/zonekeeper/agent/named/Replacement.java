@@ -12,7 +12,7 @@ import java.util.Optional;
  * Nothing tells when it has; so that moment is kept short, and waited out. To be opened before the
  * zone's {@link Standstills standstill}, and closed after it.
  */
-public final class Replacement implements AutoCloseable {
+final class Replacement implements AutoCloseable {
   private static final Duration LEAST_PAUSE = Duration.ofMillis(5);
   private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
@@ -25,7 +25,7 @@ public final class Replacement implements AutoCloseable {
   private final long begun = System.nanoTime();
 
   /** Of that file, which need not be there. */
-  public Replacement(Path file) throws IOException {
+  Replacement(Path file) throws IOException {
     this.old = open(file);
   }
 
@@ -38,7 +38,7 @@ public final class Replacement implements AutoCloseable {
   }
 
   /** The new file is there: gives named time for the rest. */
-  public void pause() throws InterruptedException {
+  void pause() throws InterruptedException {
     long part = (System.nanoTime() - begun) / PART;
     Thread.sleep(
         Duration.ofNanos(Math.clamp(part, LEAST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos())));

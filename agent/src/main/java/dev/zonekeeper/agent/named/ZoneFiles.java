@@ -47,7 +47,6 @@ public final class ZoneFiles {
   private static final String SUFFIX = ".zone";
 
   private static final Duration FIRST_POLL = Duration.ofMillis(2);
-  private static final Duration WRITING_LOOK = Duration.ofSeconds(1);
   private static final Duration LAST_POLL = Duration.ofMillis(160);
 
   private final Path workDir;
@@ -462,46 +461,6 @@ public final class ZoneFiles {
       poll = poll.compareTo(LAST_POLL) < 0 ? poll.plus(poll.dividedBy(4)) : LAST_POLL;
     }
     return false;
-  }
-
-  /**
-   * Waits for the writing that named begins by itself after a full transfer. Asked for another
-   * meanwhile, it would do what {@link Standstills} prevents.
-   *
-   * @param served the serial that named has
-   * @return whether that is safe on the disk now, in the file, or in it and its journal
-   * @throws IOException a writing is still under way after that time
-   */
-  public boolean awaitTransferred(Name zone, ZoneSerial served, Duration within)
-      throws IOException, InterruptedException {
-    OptionalLong changedSince = JournalNotes.beginning(journal(zone));
-    long transferred = changedSince.orElse(served.value());
-    Duration inLine = within.dividedBy(3); // between those of other zones none is under way
-    return (durablySaved(zone, transferred, inLine)
-            || awaitWriting(zone, transferred, within.minus(inLine)))
-        && (changedSince.isEmpty() || JournalNotes.leadsTo(journal(zone), served));
-  }
-
-  /**
-   * Waits until the file has that serial, or named has given up: of a writing that fails it says
-   * nothing, but it has no file under way then.
-   *
-   * @return whether the file has it, durably
-   * @throws IOException it is still under way after that time
-   */
-  boolean awaitWriting(Name zone, long serial, Duration within)
-      throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + within.toNanos();
-    while (!durablySaved(zone, serial, WRITING_LOOK)) {
-      if (!isAnyUnfinished()) {
-        return false;
-      }
-      if (System.nanoTime() - deadline >= 0) {
-        throw new IOException("named is still writing the file of " + zone);
-      }
-      Thread.sleep(FIRST_POLL); // the zone may have gone
-    }
-    return true;
   }
 
   private static void force(Path path) throws IOException {

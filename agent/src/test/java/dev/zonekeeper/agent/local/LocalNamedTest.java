@@ -9,6 +9,7 @@ import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
+import dev.zonekeeper.agent.named.ZoneWriter;
 import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.DnsPool;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ class LocalNamedTest {
     assertThat(NamedFixture.serial(server, ZONE)).as("after a crash").hasValue(serial);
 
     raiseByOne();
-    local.write(ZONE, LIMIT);
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
     assertThat(files.hasLostJournal(ZONE)).isFalse();
     long last = raiseByOne();
     startAgain();
