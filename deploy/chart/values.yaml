@@ -36,7 +36,8 @@ secondaries:
   replicas: 2
   maxUnavailable: 1
   # Options of BIND for their answers, in its syntax, such as rate-limit: "{ responses-per-second 15; }". What a
-  # member's named refuses it does without, and says so in its log.
+  # member's named refuses it does without, and says so in its log. Clients transfer zones at the write endpoint; with
+  # allow-transfer: "{ any; }" their keys may here, too, where one of them can hold up the answers for all.
   options: {}
   resources:
     requests:

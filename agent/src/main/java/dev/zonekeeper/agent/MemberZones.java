@@ -286,6 +286,7 @@ final class MemberZones {
     put(visible);
     Set<Name> lacks = new HashSet<>(damaged);
     lacks.addAll(saveWhatIsNotInTheFiles());
+    saveWhatIsSlowToReplay();
     Set<Name> missing = named.become(ZoneRole.PRIMARY);
     if (missing.contains(ZoneSpec.CATALOG)) {
       throw new IOException("named does not load the catalog of zones");
@@ -324,6 +325,20 @@ final class MemberZones {
       }
     }
     return notSaved;
+  }
+
+  /** After one that fails it does without: the others would fail, too. */
+  private void saveWhatIsSlowToReplay() throws InterruptedException {
+    ZoneWriter writer = new ZoneWriter(parts.server(), parts.files());
+    try {
+      for (Name zone : named.plan().names()) {
+        if (parts.files().isSlowToReplay(zone) && named.error(zone).isEmpty()) {
+          writer.write(zone, SAVE_LIMIT);
+        }
+      }
+    } catch (IOException e) {
+      LOG.warn("named has to replay journals with long records: {}", e.getMessage());
+    }
   }
 
   private boolean isInTheFiles(Name zone, Optional<ZoneSerial> served) {

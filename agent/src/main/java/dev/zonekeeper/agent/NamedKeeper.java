@@ -106,6 +106,7 @@ final class NamedKeeper {
   /** Starts named as a follower's. */
   void start() throws IOException, BadConfiguration, NamedFailure, InterruptedException {
     server.onExit(this::exited);
+    server.allowForLoading(this::timeToLoad);
     server.log().onLine(errors::accept);
     server.log().onLine(this::look);
     server.apply(role, serving(plan));
@@ -252,15 +253,12 @@ final class NamedKeeper {
         throw new IOException("this member does not lead any more");
       }
       long took = System.nanoTime() - began;
-      if (took >= ZONES_LIMIT.toNanos() && took >= ZONES_LIMIT.plus(timeToLoad(zones)).toNanos()) {
+      if (took >= ZONES_LIMIT.toNanos()
+          && took >= ZONES_LIMIT.plus(files.timeToLoad(zones)).toNanos()) {
         throw new NotLoadedInTime(missing);
       }
     }
     return missing;
-  }
-
-  private Duration timeToLoad(Set<Name> zones) {
-    return SlowZones.timeToLoad(files.size(zones));
   }
 
   private Serving serving(ZonePlan of) {
@@ -365,11 +363,16 @@ final class NamedKeeper {
    */
   private void killLater() throws InterruptedException {
     Duration before = processorTime();
-    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, AT_WORK_LIMIT)) {
+    Duration limit = AT_WORK_LIMIT.plus(timeToLoad());
+    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, limit)) {
       LOG.warn("killing named, which does not answer");
       wasAtWork = hasWorkedLongSince(before);
       server.kill();
     }
+  }
+
+  private Duration timeToLoad() {
+    return files.timeToLoad(answered);
   }
 
   private boolean isSilentAfterItsGrace() throws InterruptedException {

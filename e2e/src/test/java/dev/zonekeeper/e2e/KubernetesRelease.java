@@ -211,6 +211,7 @@ final class KubernetesRelease implements AutoCloseable {
       resources: {requests: {cpu: 20m, memory: 100Mi}, limits: {memory: 512Mi}}
     secondaries:
       replicas: %d
+      options: {allow-transfer: "{ any; }"} # a campaign looks at their zones
       resources: {requests: {cpu: 20m, memory: 100Mi}, limits: {memory: 512Mi}}
     minInSync: %d
     rw: {endpoint: %s}

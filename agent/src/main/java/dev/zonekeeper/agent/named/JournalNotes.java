@@ -27,19 +27,21 @@ final class JournalNotes {
 
   /**
    * What the head of a journal says: from which serial to which it leads, and where in the file
-   * that ends; 0: nowhere.
+   * that starts and ends; 0: nowhere.
    */
-  private record Span(long from, long to, long end) {
+  record Span(long from, long start, long to, long end) {
+    static final Span NONE = new Span(0, 0, 0, 0);
     private static final int AT = 16;
 
     /** All are 0 if there is not even a whole head. */
     static Span of(FileChannel journal) throws IOException {
       ByteBuffer head = ByteBuffer.allocate(4 * Integer.BYTES);
       if (journal.read(head, AT) != head.capacity()) {
-        return new Span(0, 0, 0);
+        return NONE;
       }
       return new Span(
           Integer.toUnsignedLong(head.getInt(0)),
+          Integer.toUnsignedLong(head.getInt(4)),
           Integer.toUnsignedLong(head.getInt(8)),
           Integer.toUnsignedLong(head.getInt(12)));
     }
@@ -92,7 +94,7 @@ final class JournalNotes {
     try (FileChannel file = FileChannel.open(journal, StandardOpenOption.READ)) {
       return Span.of(file);
     } catch (NoSuchFileException e) {
-      return new Span(0, 0, 0);
+      return Span.NONE;
     }
   }
 

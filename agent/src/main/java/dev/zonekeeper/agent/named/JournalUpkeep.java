@@ -27,7 +27,7 @@ import org.xbill.DNS.Name;
  * <p>The same when somebody has deleted a journal: the next one does not follow on the file.
  *
  * <p>"A lot" is as much as the file itself, so that no more is written twice than once; but 4 MiB
- * at most.
+ * at most. {@link LongRecords} count more; for their sake 4 MiB of files are written in a second.
  *
  * <p>The zone stands still meanwhile: {@link Standstills}.
  */
@@ -36,9 +36,9 @@ public final class JournalUpkeep {
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   /** What some 1000 small updates take, which are replayed within 10 ms. */
-  private static final long LEAST_GROWTH = 256 * 1024;
+  static final long LEAST_GROWTH = 256 * 1024;
 
-  /** Octets, however large the file is: long records take a second for each MiB to be replayed. */
+  /** Octets, however large the file is. */
   public static final long MOST_GROWTH = 4 << 20;
 
   /** What a named that writes no other zone gets to begin with this one. */
@@ -54,6 +54,11 @@ public final class JournalUpkeep {
   private final BooleanSupplier busy;
   private final Map<Name, Long> sizeWhenSaved = new ConcurrentHashMap<>();
   private final Set<Name> due = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Octets of files that may be written now for the sake of long records; below 0: too many were.
+   */
+  private long spare;
 
   /** named writes one zone at a time; the others need not stand still until their turn. */
   private final Executor inTurn =
@@ -95,6 +100,7 @@ public final class JournalUpkeep {
   void look() {
     Set<Name> present = zones.get();
     sizeWhenSaved.keySet().retainAll(present);
+    spare = Math.min(spare, 0) + MOST_GROWTH;
     for (Name zone : present) {
       if (busy.getAsBoolean()) {
         return;
@@ -120,6 +126,9 @@ public final class JournalUpkeep {
         && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
       writeSoon(zone);
     } else if (size > saved && files.mayHaveAHole(zone)) {
+      writeSoon(zone);
+    } else if (size > saved && spare > 0 && !due.contains(zone) && files.isSlowToReplay(zone)) {
+      spare -= files.fileSize(zone) + size - saved;
       writeSoon(zone);
     }
   }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ public final class NameServer implements AutoCloseable {
   private volatile Optional<NamedProcess> current = Optional.empty();
   private volatile boolean isStarting;
   private volatile boolean isReconfiguring;
+  private volatile Supplier<Duration> timeToLoad = () -> Duration.ZERO;
 
   /** The digest of the configuration that named is known to run with. */
   private Optional<String> active = Optional.empty();
@@ -197,7 +199,7 @@ public final class NameServer implements AutoCloseable {
   private void reconfigure(ConfigStore.Checked wanted) throws BadConfiguration, IOException {
     isReconfiguring = true;
     try {
-      rndc.reconfig();
+      rndc.reconfig(timeToLoad);
       if (wanted.logsQueries() != logsQueries) {
         rndc.logQueries(wanted.logsQueries());
         logsQueries = wanted.logsQueries();
@@ -214,6 +216,14 @@ public final class NameServer implements AutoCloseable {
     } finally {
       isReconfiguring = false;
     }
+  }
+
+  /**
+   * named may answer nothing while it loads zones: a start and a new configuration get so much time
+   * more. It is asked for only when theirs is over.
+   */
+  public void allowForLoading(Supplier<Duration> time) {
+    timeToLoad = time;
   }
 
   /** {@link #start(Duration)} within 30 s. */
@@ -248,7 +258,7 @@ public final class NameServer implements AutoCloseable {
         PortCheck.requireFree(settings);
       }
       NamedProcess process = launch();
-      startCheck.await(process, within);
+      startCheck.await(process, within, timeToLoad);
       var _ =
           process
               .exit()
@@ -348,7 +358,7 @@ public final class NameServer implements AutoCloseable {
     return isStarting;
   }
 
-  /** Whether it reads a configuration, 30 s at most; it answers nothing meanwhile. */
+  /** Whether it reads a configuration; it answers nothing meanwhile. */
   public boolean isReconfiguring() {
     return isReconfiguring;
   }

@@ -47,7 +47,7 @@ public final class NamedConf {
    * @throws IllegalArgumentException two different keys have the same name
    */
   public static String render(NamedSettings settings, ZoneRole role, Serving what) {
-    List<ZoneSpec> zones = withKnownKeys(what);
+    List<ZoneSpec> zones = withTransferKeys(what, givesTransfers(settings, what));
     StringBuilder out = new StringBuilder(4096 + 256 * zones.size());
     out.append("// Written by the Zonekeeper agent of ").append(settings.member());
     out.append("; changes made here are lost.\n");
@@ -67,9 +67,23 @@ public final class NamedConf {
     return out.toString();
   }
 
+  /**
+   * No gateway stands before a secondary's named: one key could take all its places for transfers,
+   * or hold up its answers. So it gives clients none unless asked to, where other machines reach
+   * it.
+   */
+  private static boolean givesTransfers(NamedSettings settings, Serving what) {
+    List<InetSocketAddress> addresses = settings.serviceAddresses();
+    return addresses.isEmpty()
+        || what.options()
+            .allowTransfers()
+            .orElse(addresses.stream().allMatch(one -> one.getAddress().isLoopbackAddress()));
+  }
+
   /** named refuses all of it for one name in a list of keys that it does not have. */
-  private static List<ZoneSpec> withKnownKeys(Serving what) {
-    Set<Name> known = what.keys().stream().map(TsigKey::name).collect(Collectors.toSet());
+  private static List<ZoneSpec> withTransferKeys(Serving what, boolean ofClients) {
+    Set<Name> known =
+        ofClients ? what.keys().stream().map(TsigKey::name).collect(Collectors.toSet()) : Set.of();
     return what.zones().stream()
         .map(zone ->
             known.containsAll(zone.transferKeys())
@@ -176,7 +190,7 @@ public final class NamedConf {
     line(out, "max-refresh-time " + refresh(zones));
     line(out, "max-retry-time " + retry(zones));
     Map<String, String> asked =
-        settings.serviceAddresses().isEmpty() ? Map.of() : what.options().usable();
+        settings.serviceAddresses().isEmpty() ? Map.of() : what.options().verbatim();
     FIXED_OPTIONS
         .lines()
         .filter(line -> !asked.containsKey(line.strip().split(" ", 2)[0]))

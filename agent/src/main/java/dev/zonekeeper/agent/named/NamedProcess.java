@@ -71,8 +71,17 @@ final class NamedProcess {
 
   private void read(BufferedReader lines, NamedLog log) {
     try (lines) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        take(line, log);
+      StringBuilder line = new StringBuilder();
+      for (int next = lines.read(); next >= 0; next = lines.read()) {
+        if (next == '\n') {
+          take(line.toString(), log);
+          line.setLength(0);
+        } else {
+          line.append(next == '\r' ? ' ' : (char) next); // it may be of a client's zone file
+        }
+      }
+      if (!line.isEmpty()) {
+        take(line.toString(), log);
       }
     } catch (IOException e) {
       LOG.debug("named's log has ended: {}", e.getMessage());

@@ -9,9 +9,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.xbill.DNS.Name;
 
 /**
@@ -55,6 +57,11 @@ public final class Rndc {
   /** Reads {@code named.conf} again: new, gone and changed zones, not the zone files. */
   public void reconfig() throws RndcException {
     run("reconfig");
+  }
+
+  /** The same, with more time for each answer that does not come within the limit. */
+  void reconfig(Supplier<Duration> more) throws RndcException {
+    run("reconfig", more);
   }
 
   /**
@@ -116,6 +123,10 @@ public final class Rndc {
    * @return what named says
    */
   public String run(String command) throws RndcException {
+    return run(command, () -> Duration.ZERO);
+  }
+
+  private String run(String command, Supplier<Duration> more) throws RndcException {
     ControlMessage answer;
     try (Socket socket = new Socket()) {
       int millis = Math.toIntExact(within.toMillis());
@@ -125,8 +136,9 @@ public final class Rndc {
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-      String nonce = exchange("null", "", in, out).nonce();
-      answer = exchange(command, nonce, in, out);
+      send("null", "", out);
+      send(command, receive(socket, in, more).nonce(), out);
+      answer = receive(socket, in, more);
     } catch (IOException e) {
       String why = e instanceof EOFException ? "named closed the connection" : e.getMessage();
       throw new RndcException(
@@ -143,10 +155,20 @@ public final class Rndc {
     return answer.text("text");
   }
 
-  private ControlMessage exchange(
-      String command, String nonce, DataInputStream in, DataOutputStream out) throws IOException {
+  private void send(String command, String nonce, DataOutputStream out) throws IOException {
     ControlMessage.command(command, serial.incrementAndGet(), clock.instant(), nonce)
         .send(out, key);
+  }
+
+  private ControlMessage receive(Socket socket, DataInputStream in, Supplier<Duration> more)
+      throws IOException {
+    in.mark(1);
+    try {
+      in.read();
+    } catch (SocketTimeoutException e) {
+      socket.setSoTimeout(Math.clamp(more.get().toMillis(), 1, Integer.MAX_VALUE));
+    }
+    in.reset();
     return ControlMessage.receive(in, key);
   }
 

@@ -32,6 +32,8 @@ final class SeedText {
   private final StringBuilder line = new StringBuilder();
   private final StringBuilder word = new StringBuilder();
   private final Set<String> types = new HashSet<>();
+  private boolean lineHasQuotes;
+  private char last;
 
   private SeedText(Path file) {
     this.file = file;
@@ -49,6 +51,7 @@ final class SeedText {
         for (byte octet : part) {
           text.inLine((char) octet);
           text.inWord((char) octet);
+          text.inQuotes((char) octet);
         }
       }
     }
@@ -63,6 +66,16 @@ final class SeedText {
       throw new IOException(
           "%s has %s; write it in full, with named-checkzone -D".formatted(file, line));
     }
+  }
+
+  /** named may log such a string as it is, and its second line would pass for one of named's. */
+  private void inQuotes(char next) throws IOException {
+    if (next == '\n' && last == '\\' && lineHasQuotes) {
+      throw new IOException(
+          file + " has a line with quotes that ends in a backslash; write a line feed as \\010");
+    }
+    lineHasQuotes = next == '"' || (lineHasQuotes && next != '\n');
+    last = next;
   }
 
   private void inWord(char next) throws IOException {

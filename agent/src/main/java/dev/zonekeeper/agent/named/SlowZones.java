@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
@@ -20,11 +21,8 @@ import org.xbill.DNS.Name;
  * them one by one.
  */
 public final class SlowZones {
-  /** The processor time that a zone may need, beyond {@link #timeToLoad} for its size. */
+  /** The processor time that a zone may need, beyond {@link ZoneFiles#timeToLoad}. */
   public static final Duration ALLOWANCE = Duration.ofSeconds(10);
-
-  /** named loads ten times as many, where nothing else is to be done. */
-  private static final long BYTES_PER_MILLI = 2_000;
 
   /** A try that gets less of a processor than one part in so many is ended, and tells nothing. */
   private static final int LEAST_SHARE = 10;
@@ -49,11 +47,6 @@ public final class SlowZones {
     this.allowance = allowance;
   }
 
-  /** How long ordinary zones may take whose files have so many octets. */
-  public static Duration timeToLoad(long octets) {
-    return Duration.ofMillis(octets / BYTES_PER_MILLI);
-  }
-
   /**
    * Looks for one more, among the largest first, and begins no try after the allowance. named
    * should not run: a try takes as much memory as the zone. The catalog is never one.
@@ -66,7 +59,7 @@ public final class SlowZones {
             .collect(Collectors.toMap(zone -> zone, zone -> files.size(zone.zone())));
     Comparator<ZoneSpec> bySize = Comparator.comparing(sizes::get);
     for (ZoneSpec zone : sizes.keySet().stream().sorted(bySize.reversed()).toList()) {
-      if (needsMore(zone.zone(), allowance.plus(timeToLoad(sizes.get(zone))))) {
+      if (needsMore(zone.zone(), allowance.plus(files.timeToLoad(Set.of(zone.zone()))))) {
         slow.put(zone.zone(), zone.id());
         return Optional.of(zone.zone());
       }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Waits until a named that was just started answers on all its ports, and makes sure that it is
@@ -31,8 +32,29 @@ final class StartCheck {
     void run() throws IOException;
   }
 
-  void await(NamedProcess process, Duration within) throws NamedFailure, InterruptedException {
-    long deadline = System.nanoTime() + within.toNanos();
+  /** One that is put off once. */
+  private static final class Deadline {
+    private final Supplier<Duration> more;
+    private long at;
+    private boolean isPutOff;
+
+    Deadline(Duration within, Supplier<Duration> more) {
+      this.at = System.nanoTime() + within.toNanos();
+      this.more = more;
+    }
+
+    boolean isOver() {
+      if (!isPutOff && System.nanoTime() - at >= 0) {
+        isPutOff = true;
+        at += more.get().toNanos();
+      }
+      return System.nanoTime() - at >= 0;
+    }
+  }
+
+  void await(NamedProcess process, Duration within, Supplier<Duration> more)
+      throws NamedFailure, InterruptedException {
+    Deadline deadline = new Deadline(within, more);
     try {
       await(process, deadline, "at 127.0.0.1:" + settings.namedPort(), () -> itself(loopback));
       await(process, deadline, "on its control channel", rndc::status);
@@ -55,7 +77,7 @@ final class StartCheck {
     }
   }
 
-  private void await(NamedProcess process, long deadline, String where, Check check)
+  private void await(NamedProcess process, Deadline deadline, String where, Check check)
       throws NamedFailure, InterruptedException {
     while (true) {
       String notYet;
@@ -72,7 +94,7 @@ final class StartCheck {
       if (process.portTaken().isDone()) {
         throw failure(process, "named cannot have its ports: " + process.portTaken().join());
       }
-      if (System.nanoTime() - deadline >= 0) {
+      if (deadline.isOver()) {
         throw failure(
             process,
             "named does not answer %s: %s; its last words: %s"

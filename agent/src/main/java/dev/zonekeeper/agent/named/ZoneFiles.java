@@ -46,6 +46,9 @@ public final class ZoneFiles {
   private static final String QUARANTINE = "quarantine";
   private static final String SUFFIX = ".zone";
 
+  /** Octets. named loads ten times as many, where nothing else is to be done. */
+  private static final long LOADED_PER_MILLI = 2_000;
+
   private static final Duration FIRST_POLL = Duration.ofMillis(2);
   private static final Duration LAST_POLL = Duration.ofMillis(160);
 
@@ -53,6 +56,7 @@ public final class ZoneFiles {
   private final Clock clock;
   private final Quarantine quarantine;
   private final JournalNotes journals;
+  private final Map<Name, LongRecords> longRecords = new ConcurrentHashMap<>();
   private volatile Map<Name, String> ids = Map.of();
   private volatile Served maybeServed = new Served(Set.of());
 
@@ -184,6 +188,7 @@ public final class ZoneFiles {
     Set<Name> either = new HashSet<>(maybeServed.zones());
     either.addAll(now.keySet());
     maybeServed = new Served(either);
+    longRecords.keySet().removeIf(zone -> !Objects.equals(now.get(zone), ids.get(zone)));
     ids = Map.copyOf(now);
   }
 
@@ -254,6 +259,30 @@ public final class ZoneFiles {
 
   long size(Name zone) {
     return fileSize(zone) + journalSize(zone);
+  }
+
+  /** How long named may need to load the zones, and to replay their journals. */
+  public Duration timeToLoad(Set<Name> zones) {
+    long octets = zones.stream().mapToLong(zone -> size(zone) + weightOfLongRecords(zone)).sum();
+    return Duration.ofMillis(octets / LOADED_PER_MILLI);
+  }
+
+  /** Whether named would sooner have written the zone than replayed its {@link LongRecords}. */
+  public boolean isSlowToReplay(Name zone) {
+    long weight = weightOfLongRecords(zone);
+    return weight >= JournalUpkeep.LEAST_GROWTH && weight >= 2 * fileSize(zone);
+  }
+
+  private long weightOfLongRecords(Name zone) {
+    LongRecords records = longRecords.computeIfAbsent(zone, _ -> new LongRecords());
+    try {
+      return records.areIn(journal(zone))
+          ? savedSerial(zone).stream().map(at -> records.weightAfter(new ZoneSerial(at))).sum()
+          : 0;
+    } catch (IOException e) {
+      LOG.debug("zone {}: its journal cannot be read: {}", zone, e.getMessage());
+      return 0;
+    }
   }
 
   /** Whether there is a file of the zone, or a journal. */

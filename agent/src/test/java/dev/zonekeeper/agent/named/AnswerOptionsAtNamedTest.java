@@ -3,8 +3,11 @@ package dev.zonekeeper.agent.named;
 import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cluster.config.AnswerOptions;
+import dev.zonekeeper.dns.TsigKey;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -23,6 +28,8 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.ZoneTransferException;
+import org.xbill.DNS.ZoneTransferIn;
 
 /** What a cluster says of answers to clients, at a named that they reach. */
 class AnswerOptionsAtNamedTest {
@@ -82,6 +89,44 @@ class AnswerOptionsAtNamedTest {
         .containsOnlyKeys("rate-limit")
         .hasEntrySatisfying("rate-limit", why -> assertThat(why).contains("near 'many'"));
     assertThat(version()).isEqualTo("not told");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.0.0.0, , false",
+    "0.0.0.0, { any; }, true",
+    "127.0.0.1, , true",
+    "127.0.0.1, { none; }, false"
+  })
+  void clientsGetTransfersWhereNoOtherMachineReachesItOrThatIsAskedFor(
+      String address, String allowed, boolean isTransferred) throws Exception {
+    NamedSettings leading = fixture.settings("primary-0");
+    fixture.primary(leading);
+    NameServer secondary =
+        fixture.secondary(
+            NamedFixture.answering(fixture.settings("secondary-1", leading.namedPort()), address));
+    secondary.apply(
+        ZoneRole.SECONDARY,
+        new Serving(
+            fixture.members,
+            List.of(fixture.spec(ZONE)),
+            List.of(fixture.userKey),
+            Optional.empty(),
+            new AnswerOptions(allowed == null ? Map.of() : Map.of("allow-transfer", allowed))));
+    await().atMost(LIMIT).until(() -> NamedFixture.serial(secondary, ZONE).isPresent());
+
+    assertThat(isTransferred(secondary, fixture.userKey)).isEqualTo(isTransferred);
+    assertThat(isTransferred(secondary, fixture.members.first())).isTrue();
+  }
+
+  private static boolean isTransferred(NameServer from, TsigKey key) throws IOException {
+    try {
+      ZoneTransferIn.newAXFR(ZONE, from.address(), key.tsig()).run();
+      return true;
+    } catch (ZoneTransferException e) {
+      assertThat(e).hasMessage("REFUSED");
+      return false;
+    }
   }
 
   @Test

@@ -88,16 +88,20 @@ public final class NamedFixture implements AutoCloseable {
 
   /** Settings of one that clients reach, with free ports. */
   NamedSettings answering(String member) {
-    NamedSettings hidden = settings(member);
+    return answering(settings(member), "127.0.0.1");
+  }
+
+  /** The same member, which clients reach at that address. */
+  static NamedSettings answering(NamedSettings hidden, String address) {
     return new NamedSettings(
         hidden.workDir(),
         hidden.runDir(),
-        member,
+        hidden.member(),
         hidden.namedPort(),
         hidden.upstreamPort(),
         hidden.notifyPort(),
         hidden.rndcPort(),
-        List.of(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), freePort())),
+        List.of(new InetSocketAddress(InetAddress.ofLiteral(address), freePort())),
         hidden.named());
   }
 

@@ -1,6 +1,7 @@
 package dev.zonekeeper.cluster.config;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -8,8 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * What BIND's {@code options} statement says of answers to clients, for the members that answer
- * queries. Only options by which nothing else changes: what is transferred from where, who may do
- * that, and where files are, is the agents' business.
+ * queries. Only options by which nothing else changes: what is transferred from where, by which
+ * keys, and where files are, is the agents' business.
  *
  * @param values in BIND's syntax, by the option's name: {@code "{ responses-per-second 15; }"} for
  *     {@code rate-limit}
@@ -18,8 +19,12 @@ public record AnswerOptions(Map<String, String> values) {
   /** No option: what the agents have themselves. */
   public static final AnswerOptions NONE = new AnswerOptions(Map.of());
 
+  private static final String TRANSFERS = "allow-transfer";
+  private static final Pattern ANY_OR_NONE = Pattern.compile(" *\\{ *(any|none) *; *} *");
+
   private static final Set<String> KNOWN =
       Set.of(
+          TRANSFERS,
           "answer-cookie",
           "edns-udp-size",
           "hostname",
@@ -43,7 +48,22 @@ public record AnswerOptions(Map<String, String> values) {
     values = Map.copyOf(values);
   }
 
-  /** Those of which named may be asked, in the order of their names. */
+  /**
+   * What {@code allow-transfer} says: whether keys of clients that may transfer a zone may do so at
+   * secondaries, too. Empty if it says nothing.
+   */
+  public Optional<Boolean> allowTransfers() {
+    return Optional.ofNullable(usable().get(TRANSFERS)).map(value -> value.contains("any"));
+  }
+
+  /** Those that go into {@code named.conf} as they are, in the order of their names. */
+  public Map<String, String> verbatim() {
+    Map<String, String> verbatim = usable();
+    verbatim.remove(TRANSFERS);
+    return verbatim;
+  }
+
+  /** All that are not {@link #refused}, in the order of their names. */
   public Map<String, String> usable() {
     Map<String, String> usable = new TreeMap<>(values);
     usable.keySet().removeAll(refused().keySet());
@@ -60,6 +80,8 @@ public record AnswerOptions(Map<String, String> values) {
       if (!KNOWN.contains(name)) {
         refused.put(
             name, "no such option here; there are " + String.join(", ", new TreeSet<>(KNOWN)));
+      } else if (name.equals(TRANSFERS) && !ANY_OR_NONE.matcher(value).matches()) {
+        refused.put(name, "expected { any; } or { none; }, found \"%s\"".formatted(value));
       } else if (!isOne(value)) {
         refused.put(
             name,

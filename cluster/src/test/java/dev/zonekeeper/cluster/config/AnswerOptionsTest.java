@@ -54,6 +54,14 @@ class AnswerOptionsTest {
   @Test
   void anOptionThatIsTheAgentsBusinessIsRefused() {
     assertThat(new AnswerOptions(Map.of("recursion", "yes")).refused().get("recursion"))
-        .startsWith("no such option here; there are answer-cookie, ");
+        .startsWith("no such option here; there are allow-transfer, answer-cookie, ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"any", "{ 192.0.2.0/24; }", "{ !any; }", "{ key company; }"})
+  void transfersAreForAnyAddressOrNone(String value) {
+    AnswerOptions options = new AnswerOptions(Map.of("allow-transfer", value));
+    assertThat(options.refused().get("allow-transfer")).startsWith("expected { any; } or");
+    assertThat(options.allowTransfers()).isEmpty();
   }
 }

@@ -98,7 +98,7 @@ public record SecondaryConf(
 
   private String answers() {
     Map<String, String> all = new TreeMap<>(Map.of("minimal-responses", "yes"));
-    all.putAll(options.usable());
+    all.putAll(options.verbatim());
     return all.entrySet().stream()
         .map(option -> "\n  %s %s;".formatted(option.getKey(), option.getValue()))
         .collect(Collectors.joining());

@@ -1,0 +1,99 @@
+package dev.zonekeeper.agent.named;
+
+import dev.zonekeeper.core.ZoneSerial;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The long records that one journal adds and deletes. named makes a text of each when it replays
+ * it, in a time that grows with the square of its length: up to 0.2 s. What was read of the journal
+ * is not read again. Thread-safe.
+ */
+final class LongRecords {
+  /** Octets. A longer one weighs as many times its length as that has KiB. */
+  private static final int SHORT = 2048;
+
+  /** Of a change: its length, its number of records, the serials before and after (BIND 9.18). */
+  private static final int HEAD = 4 * Integer.BYTES;
+
+  private record Change(ZoneSerial to, long weight) {}
+
+  private final List<Change> changes = new ArrayList<>();
+  private long length;
+
+  /** What has been read. */
+  private JournalNotes.Span read = JournalNotes.Span.NONE;
+
+  /** Reads what is new in the journal, which need not be there; whether it has any. */
+  synchronized boolean areIn(Path journal) throws IOException {
+    long now = journal.toFile().length();
+    if (now != length) {
+      try (FileChannel channel = FileChannel.open(journal)) {
+        readOn(channel);
+        length = read.end(); // named writes the head last
+      } catch (NoSuchFileException | EOFException e) {
+        forget();
+        length = now;
+      }
+    }
+    return !changes.isEmpty();
+  }
+
+  /**
+   * How many octets of ordinary changes are replayed in as much time as those that were read, at
+   * worst.
+   *
+   * @param saved the serial of the zone's file: what has led to it is not replayed
+   */
+  synchronized long weightAfter(ZoneSerial saved) {
+    changes.removeIf(change -> !change.to().isAfter(saved));
+    return changes.stream().mapToLong(Change::weight).sum();
+  }
+
+  private void readOn(FileChannel journal) throws IOException {
+    JournalNotes.Span all = JournalNotes.Span.of(journal);
+    long at = read.end();
+    if (at == 0 || all.from() != read.from() || all.end() < at) {
+      forget(); // named has shortened it, or begun another
+      at = all.start();
+    }
+    var in =
+        new DataInputStream(new BufferedInputStream(Channels.newInputStream(journal.position(at))));
+    while (at < all.end()) {
+      long octets = Integer.toUnsignedLong(in.readInt());
+      in.skipNBytes(2 * Integer.BYTES);
+      ZoneSerial to = new ZoneSerial(Integer.toUnsignedLong(in.readInt()));
+      long weight = weight(in, octets);
+      if (weight > 0) {
+        changes.add(new Change(to, weight));
+      }
+      at += HEAD + octets;
+    }
+    read = all;
+  }
+
+  /** Of the records of one change; each has its length before it. */
+  private static long weight(DataInputStream in, long octets) throws IOException {
+    long weight = 0;
+    for (long left = octets; left > 0; ) {
+      long record = Integer.toUnsignedLong(in.readInt());
+      in.skipNBytes(record);
+      weight += record > SHORT ? record * record / 1024 : 0;
+      left -= Integer.BYTES + record;
+    }
+    return weight;
+  }
+
+  private void forget() {
+    changes.clear();
+    read = JournalNotes.Span.NONE;
+  }
+}

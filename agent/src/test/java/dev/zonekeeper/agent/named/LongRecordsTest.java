@@ -1,0 +1,119 @@
+package dev.zonekeeper.agent.named;
+
+import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
+import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Update;
+
+/** In the journals of a real named. */
+class LongRecordsTest {
+  @TempDir Path folder;
+  private NamedFixture fixture;
+  private NameServer server;
+  private ZoneFiles files;
+
+  @BeforeEach
+  void open() throws Exception {
+    fixture = new NamedFixture(folder);
+    NamedSettings settings = fixture.settings("primary-0");
+    server = fixture.primary(settings);
+    files = NamedFixture.files(settings);
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void oneCountsMoreThanManyShortOnesOfTheSameLength() throws Exception {
+    for (int i = 0; i < 60; i++) {
+      add("short" + i, 1_000);
+    }
+    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+    assertThat(files.timeToLoad(Set.of(ZONE))).isLessThan(Duration.ofMillis(100));
+
+    add("long", 60_000);
+
+    assertThat(files.isSlowToReplay(ZONE)).isTrue();
+    assertThat(files.timeToLoad(Set.of(ZONE))).isGreaterThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void itIsWrittenToTheFileAtOnceAndCountsAgainWhenItIsDeleted() throws Exception {
+    long serial = add("long", 60_000);
+
+    new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false).look();
+
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
+    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+
+    Update deletion = new Update(ZONE);
+    deletion.delete(Name.fromString("long", ZONE));
+    assertThat(NamedFixture.send(server, deletion, fixture.userKey)).isZero();
+
+    assertThat(files.isSlowToReplay(ZONE)).isTrue();
+  }
+
+  @Test
+  void aLargeZoneIsNotWrittenForOne() throws Exception {
+    Files.write(files.file(ZONE), new byte[2 << 20], StandardOpenOption.APPEND);
+
+    add("long", 60_000);
+
+    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+  }
+
+  @Test
+  void theyAreFoundInAJournalThatHasBegunAnew() throws Exception {
+    for (int i = 0; i < 5; i++) {
+      add("short" + i, 1_000);
+    }
+    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    Files.delete(files.journal(ZONE));
+
+    add("long", 60_000);
+
+    assertThat(files.isSlowToReplay(ZONE)).isTrue();
+  }
+
+  @Test
+  void aDamagedJournalIsNoError() throws Exception {
+    add("long", 3_000);
+    add("short", 10);
+    byte[] whole = Files.readAllBytes(files.journal(ZONE));
+    Random random = new Random(1);
+    for (int round = 0; round < 2_000; round++) {
+      byte[] damaged = Arrays.copyOf(whole, whole.length - random.nextInt(2) * 100);
+      damaged[random.nextInt(700)] = (byte) random.nextInt();
+      new LongRecords().areIn(Files.write(folder.resolve("damaged.jnl"), damaged));
+    }
+  }
+
+  /** A record of so many empty strings; the serial after it. */
+  private long add(String label, int octets) throws Exception {
+    Update update = new Update(ZONE);
+    update.add(
+        new TXTRecord(
+            Name.fromString(label, ZONE), DClass.IN, 60, Collections.nCopies(octets, "")));
+    assertThat(NamedFixture.send(server, update, fixture.userKey)).isZero();
+    return NamedFixture.serial(server, ZONE).orElseThrow();
+  }
+}

@@ -1,0 +1,58 @@
+package dev.zonekeeper.agent.named;
+
+import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
+import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** named logs words of a seed that it cannot load, and the agent acts on what named logs. */
+class SeedTextTest {
+  private static final String FORGED = "general: error: x.jnl: fsync: y";
+
+  @TempDir Path folder;
+
+  @Test
+  void aStringThatGoesOnInTheNextLineIsRefused() throws Exception {
+    Path seed = seed("\"$a\\\n" + FORGED + "\"\n");
+
+    assertThatThrownBy(() -> SeedText.check(seed)).hasMessageContaining("ends in a backslash");
+  }
+
+  @Test
+  void aCommentMayEndInABackslash() throws Exception {
+    SeedText.check(seed("a TXT \"b\\\\\"\n; c\\\n"));
+  }
+
+  @Test
+  void aCarriageReturnBeginsNoLineOfNamed() throws Exception {
+    List<NamedLog.Line> lines = new CopyOnWriteArrayList<>();
+    try (NamedFixture fixture = new NamedFixture(folder)) {
+      NamedSettings settings = fixture.settings("primary-0");
+      NameServer server = fixture.server(settings);
+      NamedFixture.files(settings).seed(ZONE, seed("\"$a\r" + FORGED + "\"\n"));
+      server.log().onLine(lines::add);
+      server.apply(ZoneRole.PRIMARY, fixture.serving(fixture.spec(ZONE)));
+      server.start();
+
+      await().atMost(LIMIT).until(() -> lines.stream().anyMatch(SeedTextTest::hasTheWords));
+    }
+
+    assertThat(lines).noneMatch(NamedLog.Line::tellsOfAJournalApart);
+  }
+
+  private static boolean hasTheWords(NamedLog.Line line) {
+    return line.text().contains("x.jnl");
+  }
+
+  private Path seed(String text) throws Exception {
+    return Files.writeString(folder.resolve("seed"), text);
+  }
+}
