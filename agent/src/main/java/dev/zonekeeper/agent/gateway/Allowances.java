@@ -11,9 +11,16 @@ import java.util.Map;
 final class Allowances<K> {
   private final Map<K, Integer> taken = new HashMap<>();
   private final int ofEach;
+  private final int mostOwners;
 
   Allowances(int ofEach) {
+    this(ofEach, Integer.MAX_VALUE);
+  }
+
+  /** For so many at a time; more get none. */
+  Allowances(int ofEach, int mostOwners) {
     this.ofEach = ofEach;
+    this.mostOwners = mostOwners;
   }
 
   /** One of them, if there was any left; closed when the work is done. */
@@ -67,7 +74,8 @@ final class Allowances<K> {
 
   Own take(K whose) {
     synchronized (taken) {
-      boolean isLeft = taken.getOrDefault(whose, 0) < ofEach;
+      int had = taken.getOrDefault(whose, 0);
+      boolean isLeft = had < ofEach && (had > 0 || taken.size() < mostOwners);
       if (isLeft) {
         taken.merge(whose, 1, Integer::sum);
       }

@@ -28,6 +28,9 @@ final class TransferPath {
   /** The part of them that may be of one key. */
   private static final int PART_OF_ONE = 10;
 
+  /** A key has a place of its own for each so many that it may take of those that all share. */
+  private static final int SHARED_FOR_AN_OWN = 25;
+
   /** For so long a client may have others wait for its place while it does not read. */
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -42,6 +45,12 @@ final class TransferPath {
 
   /** By the key that signs the query: who reads slowly, or not at all, is in nobody else's way. */
   private final Shares<Optional<Name>> places;
+
+  /** Several keys together can take all of those, and all room to wait for them. */
+  private final Allowances<Optional<Name>> inAnyCase;
+
+  /** Metrics do not keep alive what they watch. */
+  private final Crowd crowd;
 
   /** For the other members' named: secondaries must get their zones whatever clients do. */
   private final Shares<Optional<Name>> placesOfMembers;
@@ -72,7 +81,11 @@ final class TransferPath {
             settings.queueBytes());
     this.placesOfMembers =
         new Shares<>(settings.transfersInFlight(), waiting, waiting, settings.queueBytes());
-    counters.watch(places, GatewayCounters.Kind.TRANSFER);
+    this.inAnyCase =
+        new Allowances<>(
+            settings.transfersInFlight() / SHARED_FOR_AN_OWN, settings.transfersInFlight());
+    this.crowd = inAnyCase.beside(places);
+    counters.watch(crowd, GatewayCounters.Kind.TRANSFER);
   }
 
   /**
@@ -89,13 +102,13 @@ final class TransferPath {
         new LeaderRoute.Attempt() {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
-            try (var place = room.enter(key, message.length)) {
+            try (var place = enter(room, key, message.length)) {
               Relay relay =
                   new Relay(
                       message,
                       exchange,
                       serial -> commits.awaitCommitted(query.name(), serial),
-                      () -> mustEnd(place, key));
+                      place.mustEnd());
               if (origin == Origin.MEMBER) {
                 return relay(named, relay);
               }
@@ -117,9 +130,8 @@ final class TransferPath {
               throws NotSentException, InterruptedException {
             counters.forwarded();
             // Each takes a connection at the leader's peer port, which heartbeats need, too.
-            try (var place = room.enter(key, message.length)) {
-              return relay(
-                  leader, new Relay(message, exchange, serial -> {}, () -> mustEnd(place, key)));
+            try (var place = enter(room, key, message.length)) {
+              return relay(leader, new Relay(message, exchange, serial -> {}, place.mustEnd()));
             } catch (Admission.QueueFullException e) {
               return turnedAway(e);
             } catch (NotCommittedException e) {
@@ -134,6 +146,24 @@ final class TransferPath {
             return Answer.notTaken(why.getMessage());
           }
         });
+  }
+
+  private record Place(BooleanSupplier mustEnd, Runnable leave) implements AutoCloseable {
+    @Override
+    public void close() {
+      leave.run();
+    }
+  }
+
+  /** Takes one of the key's own places, or waits for one of the room's. */
+  private Place enter(Shares<Optional<Name>> room, Optional<Name> key, int octets)
+      throws Admission.QueueFullException, InterruptedException {
+    var own = inAnyCase.take(key);
+    if (own.isHeld()) {
+      return new Place(() -> false, own::close);
+    }
+    var shared = room.enter(key, octets);
+    return new Place(() -> mustEnd(shared, key), shared::close);
   }
 
   /** Whether a transfer whose client reads slowly has to make room for others. */

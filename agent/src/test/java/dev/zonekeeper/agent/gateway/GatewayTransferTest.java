@@ -131,6 +131,24 @@ class GatewayTransferTest {
   }
 
   @Test
+  void aKeyHasAPlaceOfItsOwnWhenSeveralOthersHaveAllThatAreShared() throws Exception {
+    Member leader = scene.leader(patient().withBounds(25, 100));
+    leader.named.does(
+        (message, exchange) -> exchange.answer(answer(message, soa(5), address("a"), soa(5))));
+    leader.commits.hold();
+    for (int id = 1; id <= 20; id++) {
+      scene.tcp(leader).send(signed(query(id, ZONE, Type.AXFR)));
+      scene.tcp(leader).send(query(100 + id, ZONE, Type.AXFR).toWire());
+    }
+    await().until(() -> leader.commits.waiting() == 35 && leader.queued("transfer") == 5);
+
+    scene.tcp(leader).send(signed(query(99, ZONE, Type.AXFR), OTHER_KEY));
+
+    await().until(() -> leader.commits.waiting() == 36);
+    leader.commits.release();
+  }
+
+  @Test
   void whoeverNamesKeysThatNobodyHasGetsThePlacesOfOne() throws Exception {
     Member leader = scene.leader(patient().withBounds(3, 100));
     leader.named.does(
