@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.DClass;
-import org.xbill.DNS.Record;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Update;
 
 /** One client takes too much, or has a broken key, and the others go on. */
 final class TenantsTest {
@@ -175,12 +175,16 @@ final class TenantsTest {
   }
 
   private void putLarge(ClusterStatus status, UpdateKey key, String label, String zone) {
-    List<String> text =
-        Collections.nCopies(LARGE / 250, "%0250d".formatted(texts.incrementAndGet()));
-    Record record = new TXTRecord(Names.absolute(label + "." + zone), DClass.IN, 60, text);
+    // In one record it would take each named a tenth of a second.
+    List<String> text = Collections.nCopies(8, "%0250d".formatted(texts.incrementAndGet()));
+    Update update = new Update(Names.absolute(zone));
+    for (int i = 0; i < LARGE / (250 * text.size()); i++) {
+      update.replace(
+          new TXTRecord(Names.absolute(label + "-" + i + "." + zone), DClass.IN, 60, text));
+    }
     assertThat(
             Updates.sendOverTcp(
-                status.member(status.leader()).dnsAddress(), Updates.replace(key, zone, record)))
+                status.member(status.leader()).dnsAddress(), Updates.signed(update, key)))
         .isEqualTo("NOERROR");
   }
 }

@@ -91,8 +91,14 @@ final class LargeChanges {
    * is little.
    */
   static int work(List<ClientUpdate> updates) {
-    int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
+    int most = updates.stream().mapToInt(LargeChanges::work).sum();
     return most <= LITTLE ? 0 : Math.min(most, MOST);
+  }
+
+  /** named makes a text of each record that it writes to a journal: 0.2 s for one of 60 KB. */
+  private static int work(ClientUpdate update) {
+    int kibibytes = update.message().length / 1024;
+    return update.mostChanged() + kibibytes * kibibytes;
   }
 
   /** Whose the record is that has this number among all that the updates may change. */

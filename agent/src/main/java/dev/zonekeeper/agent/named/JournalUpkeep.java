@@ -34,6 +34,7 @@ import org.xbill.DNS.Name;
 public final class JournalUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration BUSY_LOOK = Duration.ofMillis(10);
 
   /** What some 1000 small updates take, which are replayed within 10 ms. */
   static final long LEAST_GROWTH = 256 * 1024;
@@ -142,7 +143,7 @@ public final class JournalUpkeep {
   private void writeInTurn(Name zone) {
     try {
       awaitOtherWritings();
-      if (!busy.getAsBoolean()) {
+      if (awaitNoLongTransfer(zone)) {
         write(zone);
       }
     } catch (IOException e) {
@@ -160,6 +161,21 @@ public final class JournalUpkeep {
     while (files.isAnyUnfinished() && deadline - System.nanoTime() > 0) {
       Thread.sleep(LOOK_EVERY);
     }
+  }
+
+  /**
+   * The zone keeps its place in the line: between long transfers there may be time for but one.
+   *
+   * @return whether it is still to be written
+   */
+  private boolean awaitNoLongTransfer(Name zone) throws InterruptedException {
+    if (!busy.getAsBoolean()) {
+      return true;
+    }
+    do {
+      Thread.sleep(BUSY_LOOK);
+    } while (busy.getAsBoolean());
+    return zones.get().contains(zone);
   }
 
   /** A writing that named gives up is not asked for again until the journal has grown anew. */

@@ -219,8 +219,8 @@ public final class NameServer implements AutoCloseable {
   }
 
   /**
-   * named may answer nothing while it loads zones: a start and a new configuration get so much time
-   * more. It is asked for only when theirs is over.
+   * named may answer nothing while it loads zones: a start and a new configuration get that long,
+   * too. It is asked for only when theirs is over.
    */
   public void allowForLoading(Supplier<Duration> time) {
     timeToLoad = time;

@@ -59,9 +59,24 @@ public final class Rndc {
     run("reconfig");
   }
 
-  /** The same, with more time for each answer that does not come within the limit. */
-  void reconfig(Supplier<Duration> more) throws RndcException {
-    run("reconfig", more);
+  /**
+   * The same, again and again while named is silent: it drops a command that has waited a minute.
+   *
+   * @param patience after so long no other try begins; asked when one has got no answer in time
+   */
+  void reconfig(Supplier<Duration> patience) throws RndcException {
+    long begun = System.nanoTime();
+    while (true) {
+      try {
+        reconfig();
+        return;
+      } catch (RndcException e) {
+        if (!(e.getCause() instanceof SocketTimeoutException)
+            || System.nanoTime() - begun >= patience.get().toNanos()) {
+          throw e;
+        }
+      }
+    }
   }
 
   /**
@@ -123,10 +138,6 @@ public final class Rndc {
    * @return what named says
    */
   public String run(String command) throws RndcException {
-    return run(command, () -> Duration.ZERO);
-  }
-
-  private String run(String command, Supplier<Duration> more) throws RndcException {
     ControlMessage answer;
     try (Socket socket = new Socket()) {
       int millis = Math.toIntExact(within.toMillis());
@@ -136,9 +147,8 @@ public final class Rndc {
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-      send("null", "", out);
-      send(command, receive(socket, in, more).nonce(), out);
-      answer = receive(socket, in, more);
+      String nonce = exchange("null", "", in, out).nonce();
+      answer = exchange(command, nonce, in, out);
     } catch (IOException e) {
       String why = e instanceof EOFException ? "named closed the connection" : e.getMessage();
       throw new RndcException(
@@ -155,20 +165,10 @@ public final class Rndc {
     return answer.text("text");
   }
 
-  private void send(String command, String nonce, DataOutputStream out) throws IOException {
+  private ControlMessage exchange(
+      String command, String nonce, DataInputStream in, DataOutputStream out) throws IOException {
     ControlMessage.command(command, serial.incrementAndGet(), clock.instant(), nonce)
         .send(out, key);
-  }
-
-  private ControlMessage receive(Socket socket, DataInputStream in, Supplier<Duration> more)
-      throws IOException {
-    in.mark(1);
-    try {
-      in.read();
-    } catch (SocketTimeoutException e) {
-      socket.setSoTimeout(Math.clamp(more.get().toMillis(), 1, Integer.MAX_VALUE));
-    }
-    in.reset();
     return ControlMessage.receive(in, key);
   }
 

@@ -3,15 +3,20 @@ package dev.zonekeeper.agent.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.dns.ClientUpdate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
@@ -42,6 +47,20 @@ class LargeChangesTest extends WithBatches {
     for (FutureTask<byte[]> update : large) {
       assertThat(read(update.get()).getRcode()).isEqualTo(Rcode.NOERROR);
     }
+  }
+
+  @Test
+  void a_long_record_counts_as_many() throws Exception {
+    assertThat(LargeChanges.work(List.of(adding(4)))).isZero();
+    assertThat(LargeChanges.work(List.of(adding(240)))).isGreaterThan(LargeChanges.MOST / 3);
+  }
+
+  private static ClientUpdate adding(int strings) throws Exception {
+    Name zone = Name.fromString("zone.invalid.");
+    Update update = new Update(zone);
+    List<String> text = Collections.nCopies(strings, "x".repeat(250));
+    update.add(new TXTRecord(Name.fromString("long", zone), DClass.IN, 60, text));
+    return Updates.read(Updates.signed(update));
   }
 
   private static byte[] deleting(int rrsets, Name zone) throws Exception {

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +121,21 @@ class JournalUpkeepTest {
     upkeep.look();
 
     assertThat(files.durablySaved(ZONE, serial, LIMIT)).as("afterwards").isTrue();
+  }
+
+  @Test
+  void aZoneThatIsDueIsWrittenAfterALongTransferThatHasComeBetween() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    AtomicInteger asked = new AtomicInteger();
+    BooleanSupplier busy = () -> List.of(2, 3, 4).contains(asked.incrementAndGet());
+    addTexts(server, 'a', 1200);
+    long serial = NamedFixture.serial(server, ZONE).orElseThrow();
+
+    new JournalUpkeep(server, files, () -> Set.of(ZONE), busy).look();
+
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
   }
 
   @Test

@@ -44,7 +44,7 @@ class LoadingTimeTest {
   void forANewConfiguration() throws Exception {
     Rndc rndc = server.rndc().within(Duration.ofMillis(500));
     signal("STOP");
-    assertThatThrownBy(rndc::reconfig).hasMessageContaining("no answer");
+    assertThatThrownBy(() -> rndc.reconfig(() -> Duration.ZERO)).hasMessageContaining("no answer");
 
     rndc.reconfig(() -> {
       signal("CONT");
