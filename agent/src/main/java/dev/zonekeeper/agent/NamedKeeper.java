@@ -157,6 +157,14 @@ final class NamedKeeper {
     }
   }
 
+  /** To be called before named follows, and again when it does. */
+  void endLateUpdates() {
+    if (server.isRunning() && server.unanswered().any()) {
+      LOG.warn("killing named, which may yet apply updates that it has not answered");
+      server.kill();
+    }
+  }
+
   boolean isHealthy() {
     return healthy;
   }

@@ -215,9 +215,11 @@ final class PrimaryMember
 
   private void demote() {
     try {
+      named.endLateUpdates();
       while (!becameSecondary()) {
         Thread.sleep(DEMOTE_AGAIN);
       }
+      named.endLateUpdates(); // one may have been on its way
       follow.forget();
       zones.forget();
       look();

@@ -202,7 +202,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             desk,
             parts.peers(),
             new Batches(
-                updates,
+                parts.server().unanswered().counting(updates),
                 toNamed(),
                 parts.local(),
                 desk,

@@ -22,7 +22,8 @@ import org.xbill.DNS.Type;
  * record that was there before the update, however often that is said: so those count each time. So
  * does any deletion at the apex, where {@code named} passes over some (section 3.4.2.3).
  *
- * <p>A name that may be left without records counts as {@link EmptiedNames} has it.
+ * <p>A name that may be left without records counts as {@link EmptiedNames} has it, and a long
+ * record that was taken in as {@link #moreFor} has it.
  */
 public final class UpdateExtent {
   /** {@code max-records-per-type} of BIND, since 9.18.28. */
@@ -75,6 +76,14 @@ public final class UpdateExtent {
     return each;
   }
 
+  /**
+   * As how many more a record of so many octets counts: the square of its KiB. {@code named} makes
+   * a text of each record that it writes to a journal, which takes up to 0.2 s.
+   */
+  public static int moreFor(int octets) {
+    return (int) ((long) octets * octets / (1024 * 1024));
+  }
+
   /** Tells the type of each record that an update adds. */
   public static void typesAdded(byte[] update, IntConsumer onType) {
     RecordCursor change = new RecordCursor(update);
@@ -119,16 +128,16 @@ public final class UpdateExtent {
       Name owner = record.owner();
       Node node = owner == null ? null : nodes.get(owner);
       if (node != null) {
-        node.has(record.type(), record.form());
+        node.has(record.type(), record.form(), moreFor(record.dataLength()));
       }
     }
   }
 
   /** How many records the update changes in a zone that has what was taken in. Asked once. */
   public int records() {
-    int[] all = new int[1];
+    long[] all = new long[1];
     count((name, records) -> all[0] += records);
-    return all[0];
+    return Math.clamp(all[0], 0, Integer.MAX_VALUE);
   }
 
   private void count(ObjIntConsumer<Name> changed) {
@@ -166,6 +175,9 @@ public final class UpdateExtent {
     private boolean mayBeEmptied;
     private int others;
 
+    /** For the long ones among those. */
+    private int more;
+
     /** Of all types, before the update. */
     private int before;
 
@@ -175,12 +187,14 @@ public final class UpdateExtent {
       this.before = others;
     }
 
-    void has(int type, String form) {
+    void has(int type, String form, int forItsLength) {
       Rrset rrset = rrsets.get(type);
       before++;
       if (rrset == null) {
         others++;
+        more += forItsLength;
       } else {
+        rrset.more += forItsLength;
         rrset.records++;
         rrset.before++;
         rrset.form = form;
@@ -189,10 +203,13 @@ public final class UpdateExtent {
 
     int delete(int type) {
       if (type == Type.ANY) {
-        return Math.max(clear(), Math.min(before, MOST_OF_A_NAME));
+        int forLongOnes = more + rrsets.values().stream().mapToInt(Rrset::takeMore).sum();
+        more = 0;
+        return forLongOnes + Math.max(clear(), Math.min(before, MOST_OF_A_NAME));
       }
       Rrset rrset = rrsets.get(type);
-      return Math.max(clear(rrset), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
+      return rrset.takeMore()
+          + Math.max(clear(rrset), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
     }
 
     private int clear() {
@@ -215,6 +232,9 @@ public final class UpdateExtent {
     private int before;
     private String form = "";
 
+    /** For the long ones among them. */
+    private int more;
+
     Rrset(int records) {
       this.records = records;
       this.before = records;
@@ -226,8 +246,14 @@ public final class UpdateExtent {
       return gone;
     }
 
+    int takeMore() {
+      int taken = more;
+      more = 0;
+      return taken;
+    }
+
     int add(String newForm) {
-      int anew = form.equals(newForm) ? 0 : 2 * records;
+      int anew = form.equals(newForm) ? 0 : 2 * (records + more);
       form = newForm;
       records = Math.min(records + 1, MOST_OF_A_TYPE);
       return 1 + anew;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -123,6 +124,18 @@ class UpdateExtentTest {
     update.add(address(name("Host"), 60, 7));
 
     assertThat(records()).isEqualTo(1 + 2 * 3);
+  }
+
+  @Test
+  void a_long_record_counts_as_the_square_of_its_kibibytes_more() {
+    has(new TXTRecord(HOST, DClass.IN, 60, Collections.nCopies(40, "x".repeat(255))));
+
+    update.add(new TXTRecord(HOST, DClass.IN, 60, "beside it"));
+    assertThat(records()).isOne();
+    update.add(new TXTRecord(HOST, DClass.IN, 61, "with another TTL"));
+    assertThat(records()).isEqualTo(2 + 2 * 102);
+    update.delete(HOST);
+    assertThat(records()).isEqualTo(2 + 2 * 102 + 103);
   }
 
   @Test

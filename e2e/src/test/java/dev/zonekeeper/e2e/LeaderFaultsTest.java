@@ -72,6 +72,7 @@ final class LeaderFaultsTest {
   void named_stopped_and_woken_later() {
     LocalCluster cluster = EXTENSION.cluster();
     String old = cluster.leader();
+    Long namedPid = cluster.status().member(old).namedPid();
     try (Writers writers = Writers.at(cluster)) {
       writers.awaitMore(SOME);
 
@@ -81,7 +82,9 @@ final class LeaderFaultsTest {
 
       // Refused when there is none at the moment: the agent may have put another in its place.
       cluster.zonekeeper("local kill", old, "--what", "named", "--signal", "CONT");
-      cluster.awaitStatus("all are in sync again", s -> s.inSync().size() == 3);
+      cluster.awaitStatus(
+          "all are in sync again, without a named that has updates of before waiting",
+          s -> s.inSync().size() == 3 && s.member(old).hasNewNamed(namedPid));
       writers.awaitMore(SOME);
       writers.stopAndCheck(cluster);
     }

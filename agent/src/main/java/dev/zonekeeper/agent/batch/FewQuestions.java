@@ -52,6 +52,11 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
+  public boolean hasLongRecords(Name zone) {
+    return zones.hasLongRecords(zone);
+  }
+
+  @Override
   public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
     zones.transfer(zone, onMessage);
   }

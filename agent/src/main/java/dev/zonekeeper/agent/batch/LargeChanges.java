@@ -51,7 +51,8 @@ final class LargeChanges {
    * @param arrived when it came, by {@link System#nanoTime}
    */
   boolean isTooLarge(ClientUpdate update, long arrived) throws IOException, InterruptedException {
-    if (update.mostChanged() <= MOST || looks.mostChangedBy(update) <= MOST) {
+    if (!looks.mayFindLongRecords(update.zone())
+        && (update.mostChanged() <= MOST || looks.mostChangedBy(update) <= MOST)) {
       return false;
     }
     if (UpdateExtent.of(update.message()).records() > MOST) {
@@ -73,6 +74,9 @@ final class LargeChanges {
    * chance.
    */
   boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
+    if (looks.mayFindLongRecords(updates.getFirst().zone())) {
+      return areSeenToChangeFew(updates);
+    }
     int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
     int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
     Questions questions = looks.questions(updates.getFirst().zone(), lots);
@@ -86,6 +90,23 @@ final class LargeChanges {
     return true;
   }
 
+  /** No sample would do: a few names can have what counts as thousands. */
+  private boolean areSeenToChangeFew(List<ClientUpdate> updates)
+      throws IOException, InterruptedException {
+    List<UpdateExtent> each = updates.stream().map(one -> UpdateExtent.of(one.message())).toList();
+    Questions questions =
+        looks.questions(
+            updates.getFirst().zone(), each.stream().mapToInt(one -> one.names().size()).sum());
+    long records = 0;
+    for (UpdateExtent one : each) {
+      if (!questions.allAt(one.names(), Type.ANY, one::take)) {
+        return false;
+      }
+      records += one.records();
+    }
+    return records <= MOST;
+  }
+
   /**
    * How many records those may change that were let through as one, up to {@link #MOST}; 0 if that
    * is little.
@@ -95,10 +116,9 @@ final class LargeChanges {
     return most <= LITTLE ? 0 : Math.min(most, MOST);
   }
 
-  /** named makes a text of each record that it writes to a journal: 0.2 s for one of 60 KB. */
+  /** All of it may be one record. */
   private static int work(ClientUpdate update) {
-    int kibibytes = update.message().length / 1024;
-    return update.mostChanged() + kibibytes * kibibytes;
+    return update.mostChanged() + UpdateExtent.moreFor(update.message().length);
   }
 
   /** Whose the record is that has this number among all that the updates may change. */

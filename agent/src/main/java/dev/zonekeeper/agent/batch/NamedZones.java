@@ -20,6 +20,11 @@ public interface NamedZones {
   /** How large the zone is, roughly, in octets. */
   long octets(Name zone);
 
+  /** Whether it may have records of more than 2 KiB; known a second late. Does not block. */
+  default boolean hasLongRecords(Name zone) {
+    return false;
+  }
+
   /**
    * Hands over all that a zone has, in the messages of an AXFR.
    *

@@ -115,7 +115,8 @@ final class Safeguards {
     if (doubts.mayUndo(update)) {
       throw new NotSentException("named may yet apply an earlier update of one of its names");
     }
-    boolean mayBeTooLarge = update.mostChanged() > LargeChanges.MOST;
+    boolean mayBeTooLarge =
+        update.mostChanged() > LargeChanges.MOST || zones.hasLongRecords(update.zone());
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
     DsAtNameServer ds = dsAddedBy(List.of(update));
     ExtendedError why;
@@ -168,8 +169,12 @@ final class Safeguards {
   PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates, byte[] message)
       throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
-    var place = working.take(first, hasRights(first) ? LargeChanges.work(updates) : 0);
-    return message.length > SHORT ? () -> doubts.whenOver(message, place::close) : place;
+    boolean mayMeetLongRecords = zones.hasLongRecords(first.zone());
+    int work = Math.max(LargeChanges.work(updates), mayMeetLongRecords ? LargeChanges.MOST / 2 : 0);
+    var place = working.take(first, hasRights(first) ? work : 0);
+    return message.length > SHORT || mayMeetLongRecords
+        ? () -> doubts.whenOver(message, place::close)
+        : place;
   }
 
   private boolean hasRights(ClientUpdate update) {
@@ -196,6 +201,7 @@ final class Safeguards {
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);
       return updates.stream().noneMatch(doubts::mayUndo)
+          && (hasRights(first) || !zones.hasLongRecords(first.zone()))
           && largeChanges.changeFewTogether(updates)
           && (!ds.isConcerned() || hasRights(first))
           && !givesDsToNameServer(first, ds, now)

@@ -60,6 +60,11 @@ final class ZoneLooks {
     this.zones = zones;
   }
 
+  /** Whether nothing is known of an update of the zone until its names are looked at. */
+  boolean mayFindLongRecords(Name zone) {
+    return zones.hasLongRecords(zone);
+  }
+
   /** For so many. */
   Questions questions(Name zone, int count) {
     return new Questions(zones, zone, count);

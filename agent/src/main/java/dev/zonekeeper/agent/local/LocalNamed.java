@@ -17,6 +17,7 @@ import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.TransferReader;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
+import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.LoopbackUdp;
 import java.io.IOException;
 import java.time.Duration;
@@ -149,6 +150,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
+  public boolean hasLongRecords(Name zone) {
+    return files.hasLongRecords(zone);
+  }
+
+  @Override
   public Read read(Name zone, Optional<SOARecord> base) throws IOException, InterruptedException {
     if (base.isEmpty()) {
       return new Read(presentSoa(zone), List.of());
@@ -254,8 +260,12 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     update.addRecord(Record.newRecord(record.getName(), Type.SOA, DClass.IN), Section.QUESTION);
     update.addRecord(with(record, 0, record.getSerial()), Section.PREREQ);
     update.addRecord(with(record, record.getTTL(), serial), Section.UPDATE);
+    return apply(update, udp).getRcode();
+  }
+
+  private Message apply(Message update, Exchanger way) throws IOException, InterruptedException {
     key().apply(update, null);
-    return new Message(udp.exchange(update.toWire(), ANSWER_LIMIT)).getRcode();
+    return new Message(server.unanswered().counting(way).exchange(update.toWire(), ANSWER_LIMIT));
   }
 
   /** Whether the zone's SOA record, and with it the serial, has a signature (RFC 4034). */
@@ -353,8 +363,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     added.forEach(update::add);
     SOARecord next = with(now, now.getTTL(), (now.getSerial() + 1) & 0xFFFF_FFFFL);
     update.add(next); // also if all else is so already
-    key().apply(update, null);
-    Message answer = new Message(pool.exchange(update.toWire(), ANSWER_LIMIT));
+    Message answer = apply(update, pool);
     if (answer.getRcode() != Rcode.NOERROR) {
       throw new IOException("named answers " + Rcode.string(answer.getRcode()));
     }

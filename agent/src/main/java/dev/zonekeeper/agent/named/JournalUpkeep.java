@@ -116,6 +116,7 @@ public final class JournalUpkeep {
 
   private void look(Name zone) throws IOException {
     files.noteJournal(zone, false);
+    files.lookForLongRecords(zone);
     if (files.isCutOff(zone)) {
       writeSoon(zone);
     }

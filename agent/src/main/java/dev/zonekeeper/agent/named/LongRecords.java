@@ -5,17 +5,19 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The long records that one journal adds and deletes. named makes a text of each when it replays
- * it, in a time that grows with the square of its length: up to 0.2 s. What was read of the journal
- * is not read again. Thread-safe.
+ * The long records of one zone, above all those that its journal adds and deletes. named makes a
+ * text of each when it writes it there, and when it replays it, in a time that grows with the
+ * square of its length: up to 0.2 s. What was read of the journal is not read again. Thread-safe.
  */
 final class LongRecords {
   /** Octets. A longer one weighs as many times its length as that has KiB. */
@@ -24,10 +26,16 @@ final class LongRecords {
   /** Of a change: its length, its number of records, the serials before and after (BIND 9.18). */
   private static final int HEAD = 4 * Integer.BYTES;
 
+  /** Octets of text, in a zone's file. */
+  private static final int SHORT_LINE = 8192;
+
   private record Change(ZoneSerial to, long weight) {}
 
   private final List<Change> changes = new ArrayList<>();
   private long length;
+  private long fileLength;
+  private boolean areInFile;
+  private volatile boolean wereSeen;
 
   /** What has been read. */
   private JournalNotes.Span read = JournalNotes.Span.NONE;
@@ -56,6 +64,45 @@ final class LongRecords {
   synchronized long weightAfter(ZoneSerial saved) {
     changes.removeIf(change -> !change.to().isAfter(saved));
     return changes.stream().mapToLong(Change::weight).sum();
+  }
+
+  /**
+   * Looks whether the zone may have any, in its file or by its journal.
+   *
+   * @param areInJournal found out before: what has left the journal since is in the file
+   */
+  void look(Path file, boolean areInJournal) throws IOException {
+    wereSeen = areInJournal || areInFile(file);
+  }
+
+  /** At the last {@link #look}. Does not block. */
+  boolean wereSeen() {
+    return wereSeen;
+  }
+
+  private synchronized boolean areInFile(Path file) throws IOException {
+    long now = file.toFile().length();
+    if (now != fileLength) {
+      areInFile = now > SHORT_LINE && hasALongLine(file);
+      fileLength = now;
+    }
+    return areInFile;
+  }
+
+  private static boolean hasALongLine(Path file) throws IOException {
+    byte[] part = new byte[8 * SHORT_LINE];
+    int line = 0;
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int octets = in.read(part); octets >= 0; octets = in.read(part)) {
+        for (int i = 0; i < octets; i++) {
+          line = part[i] == '\n' ? 0 : line + 1;
+          if (line > SHORT_LINE) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private void readOn(FileChannel journal) throws IOException {

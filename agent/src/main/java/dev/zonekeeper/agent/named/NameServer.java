@@ -55,6 +55,7 @@ public final class NameServer implements AutoCloseable {
   private final Rndc rndc;
   private final NamedLog log = new NamedLog();
   private final Standstills standstills = new Standstills();
+  private final Unanswered unanswered = new Unanswered();
   private final List<Consumer<ExitReason>> exitListeners = new CopyOnWriteArrayList<>();
 
   /** One at a time: start, stop, apply, prepare. */
@@ -257,6 +258,7 @@ public final class NameServer implements AutoCloseable {
       if (settings.sharesPorts()) {
         PortCheck.requireFree(settings);
       }
+      unanswered.forget();
       NamedProcess process = launch();
       startCheck.await(process, within, timeToLoad);
       var _ =
@@ -444,6 +446,11 @@ public final class NameServer implements AutoCloseable {
   /** What changes of zones, and {@link Rndc#sync}, have to wait for. */
   public Standstills standstills() {
     return standstills;
+  }
+
+  /** Where whoever sends this named updates has them counted. */
+  public Unanswered unanswered() {
+    return unanswered;
   }
 
   /** Commands to this named. */

@@ -273,8 +273,23 @@ public final class ZoneFiles {
     return weight >= JournalUpkeep.LEAST_GROWTH && weight >= 2 * fileSize(zone);
   }
 
+  /** Finds out what {@link #hasLongRecords} says from now on. */
+  void lookForLongRecords(Name zone) throws IOException {
+    longRecordsOf(zone).look(file(zone), weightOfLongRecords(zone) > 0);
+  }
+
+  /** Whether the zone may have had records of more than 2 KiB a moment ago. Reads nothing. */
+  public boolean hasLongRecords(Name zone) {
+    LongRecords records = longRecords.get(zone);
+    return records != null && records.wereSeen();
+  }
+
+  private LongRecords longRecordsOf(Name zone) {
+    return longRecords.computeIfAbsent(zone, _ -> new LongRecords());
+  }
+
   private long weightOfLongRecords(Name zone) {
-    LongRecords records = longRecords.computeIfAbsent(zone, _ -> new LongRecords());
+    LongRecords records = longRecordsOf(zone);
     try {
       return records.areIn(journal(zone))
           ? savedSerial(zone).stream().map(at -> records.weightAfter(new ZoneSerial(at))).sum()

@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,12 +11,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
@@ -47,6 +50,63 @@ class LargeChangesTest extends WithBatches {
     for (FutureTask<byte[]> update : large) {
       assertThat(read(update.get()).getRcode()).isEqualTo(Rcode.NOERROR);
     }
+  }
+
+  @Test
+  void where_there_are_long_records_two_short_updates_of_a_key_are_at_named() throws Exception {
+    soa.hasLongRecords();
+    Semaphore answers = new Semaphore(0);
+    named =
+        (message, _) -> {
+          answers.acquire();
+          return answer(message, Rcode.NOERROR);
+        };
+    List<FutureTask<byte[]>> all = new ArrayList<>();
+    for (int zone = 0; zone < 5; zone++) {
+      all.add(start(deleting(1, Name.fromString("zone" + zone + ".invalid."))));
+    }
+
+    await().until(answers::getQueueLength, atNamed -> atNamed == 2);
+
+    answers.release(all.size());
+    for (FutureTask<byte[]> update : all) {
+      assertThat(read(update.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    }
+  }
+
+  @Test
+  void a_short_update_that_deletes_many_long_records_is_refused() throws Exception {
+    List<String> text = Collections.nCopies(240, "x".repeat(250));
+    soa.has(
+        Stream.of("a", "b", "c")
+            .map(label -> new TXTRecord(Updates.name(label), DClass.IN, 60, text))
+            .toList());
+    soa.hasLongRecords();
+
+    assertThat(read(commit(deletingTexts("a", "b", "c"))).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(read(commit(deletingTexts("a", "b", "d"))).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void nor_do_such_updates_become_one() throws Exception {
+    List<String> text = Collections.nCopies(240, "x".repeat(250));
+    List<String> labels = List.of("a", "b", "c", "d", "e");
+    soa.has(
+        labels.stream().map(one -> new TXTRecord(Updates.name(one), DClass.IN, 60, text)).toList());
+    soa.hasLongRecords();
+
+    for (FutureTask<byte[]> update : atOnce(labels.stream().map(this::deletingTexts).toList())) {
+      assertThat(read(update.get()).getRcode()).isEqualTo(Rcode.NOERROR);
+    }
+
+    assertThat(sent)
+        .allSatisfy(one -> assertThat(read(one).getSection(Section.UPDATE)).hasSizeLessThan(3));
+  }
+
+  private byte[] deletingTexts(String... labels) {
+    Update update = new Update(NamedFixture.ZONE);
+    Stream.of(labels).forEach(label -> update.delete(Updates.name(label), Type.TXT));
+    return Updates.signed(update);
   }
 
   @Test

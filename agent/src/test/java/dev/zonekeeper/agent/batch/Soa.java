@@ -25,6 +25,7 @@ final class Soa implements NamedZones {
   private List<? extends Record> content = List.of();
   private boolean isGone;
   private boolean isHidden;
+  private boolean hasLongRecords;
   private int transfers;
   private int questions;
   private long octets;
@@ -84,10 +85,11 @@ final class Soa implements NamedZones {
       throw new IOException("there is no such zone");
     }
     transfers++;
-    for (int from = 0; from < content.size(); from += IN_A_MESSAGE) {
+    int each = hasLongRecords ? 1 : IN_A_MESSAGE;
+    for (int from = 0; from < content.size(); from += each) {
       Message answer = new Message();
       content
-          .subList(from, Math.min(from + IN_A_MESSAGE, content.size()))
+          .subList(from, Math.min(from + each, content.size()))
           .forEach(record -> answer.addRecord(record, Section.ANSWER));
       onMessage.accept(answer.toWire(65_535));
     }
@@ -96,6 +98,16 @@ final class Soa implements NamedZones {
   @Override
   public long octets(Name zone) {
     return octets;
+  }
+
+  @Override
+  public boolean hasLongRecords(Name zone) {
+    return hasLongRecords;
+  }
+
+  /** Whatever it has, it says that some of it is long. */
+  void hasLongRecords() {
+    hasLongRecords = true;
   }
 
   /** Whatever it has, it says that it is so large. */

@@ -72,6 +72,29 @@ class LongRecordsTest {
   }
 
   @Test
+  void aZoneHasThemByItsJournalThenByItsFileUntilTheyAreGoneFromBoth() throws Exception {
+    ZoneWriter writer = new ZoneWriter(server, files);
+    add("short", 1_000);
+    assertThat(hasLongRecords()).isFalse();
+
+    add("long", 5_000);
+    assertThat(hasLongRecords()).isTrue();
+    writer.write(ZONE, LIMIT);
+    assertThat(hasLongRecords()).isTrue();
+
+    Update deletion = new Update(ZONE);
+    deletion.delete(Name.fromString("long", ZONE));
+    assertThat(NamedFixture.send(server, deletion, fixture.userKey)).isZero();
+    writer.write(ZONE, LIMIT);
+    assertThat(hasLongRecords()).isFalse();
+  }
+
+  private boolean hasLongRecords() throws Exception {
+    files.lookForLongRecords(ZONE);
+    return files.hasLongRecords(ZONE);
+  }
+
+  @Test
   void aLargeZoneIsNotWrittenForOne() throws Exception {
     Files.write(files.file(ZONE), new byte[2 << 20], StandardOpenOption.APPEND);
 
