@@ -47,6 +47,11 @@ final class NamedKeeper {
   /** Processor time. Of a named that is given up after less, nobody asks which zone it was at. */
   private static final Duration LONG_WORK = Duration.ofSeconds(2);
 
+  /** Each try to load the zones gets so many times the time of the last, up to a limit. */
+  private static final int LONGER = 4;
+
+  private static final int MOST_PATIENCE = 64;
+
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
   /** What others want to know of it. */
@@ -83,6 +88,9 @@ final class NamedKeeper {
   /** The last named was given up, and may have been loading a zone. */
   private volatile boolean wasAtWork;
 
+  /** How many times their usual time the zones get: all together may be slow, and no single one. */
+  private volatile int patience = 1;
+
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
 
@@ -106,7 +114,7 @@ final class NamedKeeper {
   /** Starts named as a follower's. */
   void start() throws IOException, BadConfiguration, NamedFailure, InterruptedException {
     server.onExit(this::exited);
-    server.allowForLoading(this::timeToLoad);
+    server.allowForLoading(() -> timeToLoad(answered));
     server.log().onLine(errors::accept);
     server.log().onLine(this::look);
     server.apply(role, serving(plan));
@@ -261,8 +269,7 @@ final class NamedKeeper {
         throw new IOException("this member does not lead any more");
       }
       long took = System.nanoTime() - began;
-      if (took >= ZONES_LIMIT.toNanos()
-          && took >= ZONES_LIMIT.plus(files.timeToLoad(zones)).toNanos()) {
+      if (took >= ZONES_LIMIT.toNanos() && took >= ZONES_LIMIT.plus(timeToLoad(zones)).toNanos()) {
         throw new NotLoadedInTime(missing);
       }
     }
@@ -371,7 +378,7 @@ final class NamedKeeper {
    */
   private void killLater() throws InterruptedException {
     Duration before = processorTime();
-    Duration limit = AT_WORK_LIMIT.plus(timeToLoad());
+    Duration limit = AT_WORK_LIMIT.plus(timeToLoad(answered));
     if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, limit)) {
       LOG.warn("killing named, which does not answer");
       wasAtWork = hasWorkedLongSince(before);
@@ -379,8 +386,8 @@ final class NamedKeeper {
     }
   }
 
-  private Duration timeToLoad() {
-    return files.timeToLoad(answered);
+  private Duration timeToLoad(Set<Name> zones) {
+    return files.timeToLoad(zones).multipliedBy(patience);
   }
 
   private boolean isSilentAfterItsGrace() throws InterruptedException {
@@ -453,6 +460,9 @@ final class NamedKeeper {
       if (zone.isPresent()) {
         LOG.error("zone {}: named does without it, for it needs too long to load it", zone.get());
         applyAgain();
+      } else {
+        patience = Math.min(patience * LONGER, MOST_PATIENCE);
+        LOG.warn("no single zone is slow to load: named gets {} times as long for all", patience);
       }
     } catch (IOException | BadConfiguration e) {
       LOG.error("named cannot be spared a zone that is slow to load: {}", e.getMessage());

@@ -134,8 +134,13 @@ class FewerPrimariesTest {
     assertThat(clusterFile()).contains("\"primaries\" : 3", "\"minInSync\" : 2");
 
     leaseOf(3, 3);
-    podsUpToDate(3);
-    awaitMessage("out of the primary set: spare-primary-2");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> {
+          podsUpToDate(3); // as the StatefulSet's controller would, of each generation
+          assertThat(operator.message("Bind9Cluster", cluster))
+              .contains("out of the primary set: spare-primary-2");
+        });
     leaseOf(2, 2);
     await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 2);
   }

@@ -113,10 +113,11 @@ final class TenantsTest {
     ClusterStatus.Member leader = status.member(status.leader());
     UpdateKey writer = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey slow = UpdateKey.read(newKey("slow", "--transfer"));
+    // So deep that each counts 25 times: they are gone long before the connection's own time is.
     List<List<String>> names =
-        IntStream.range(0, 10_500)
-            .mapToObj(i -> "n" + i + "." + LocalCluster.ZONE)
-            .gather(Gatherers.windowFixed(1_500))
+        IntStream.range(0, 450)
+            .mapToObj(i -> "n" + i + "." + "x.".repeat(32) + LocalCluster.ZONE)
+            .gather(Gatherers.windowFixed(225))
             .toList();
     Consumer<byte[]> write =
         update -> assertThat(Updates.sendOverTcp(leader.dnsAddress(), update)).isEqualTo("NOERROR");

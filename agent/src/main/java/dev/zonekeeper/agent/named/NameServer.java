@@ -41,6 +41,10 @@ public final class NameServer implements AutoCloseable {
   private static final Duration START_LIMIT = Duration.ofSeconds(30);
   private static final Duration LEFT_OVER_LIMIT = Duration.ofSeconds(5);
   private static final Duration RNDC_LIMIT = Duration.ofSeconds(30);
+
+  /** Times what loading may take. An agent that gives up at its start ends, and learns nothing. */
+  private static final int RECONFIG_PATIENCE = 16;
+
   private static final Duration SHORT_COMMAND_LIMIT = Duration.ofSeconds(2);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
@@ -200,7 +204,7 @@ public final class NameServer implements AutoCloseable {
   private void reconfigure(ConfigStore.Checked wanted) throws BadConfiguration, IOException {
     isReconfiguring = true;
     try {
-      rndc.reconfig(timeToLoad);
+      rndc.reconfig(() -> timeToLoad.get().multipliedBy(RECONFIG_PATIENCE));
       if (wanted.logsQueries() != logsQueries) {
         rndc.logQueries(wanted.logsQueries());
         logsQueries = wanted.logsQueries();
@@ -221,7 +225,7 @@ public final class NameServer implements AutoCloseable {
 
   /**
    * named may answer nothing while it loads zones: a start and a new configuration get that long,
-   * too. It is asked for only when theirs is over.
+   * or longer. It is asked for only when theirs is over.
    */
   public void allowForLoading(Supplier<Duration> time) {
     timeToLoad = time;
