@@ -69,7 +69,10 @@ final class KubernetesStorageTest {
         });
   }
 
-  /** The commands of docs/kubernetes-storage.md, as they stand there. */
+  /**
+   * The commands of docs/kubernetes-storage.md, as they stand there. After {@link
+   * KubernetesFaultsTest}, which restarts the primaries, they begin a rolling update.
+   */
   @Test
   @Order(3)
   void the_page_grows_the_volumes_and_brings_a_member_to_another_class(@TempDir Path folder)
