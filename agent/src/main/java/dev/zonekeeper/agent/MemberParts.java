@@ -295,6 +295,7 @@ final class MemberParts implements AutoCloseable {
   public void close() throws IOException {
     peers.close();
     local.close();
+    server.close(); // before another agent may have the data folder
     home.close();
     surroundings.close();
   }

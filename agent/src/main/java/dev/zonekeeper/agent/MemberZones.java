@@ -332,7 +332,7 @@ final class MemberZones {
     ZoneWriter writer = new ZoneWriter(parts.server(), parts.files());
     try {
       for (Name zone : named.plan().names()) {
-        if (parts.files().isSlowToReplay(zone) && named.error(zone).isEmpty()) {
+        if (parts.files().loadTimes().isSlowToReplay(zone) && named.error(zone).isEmpty()) {
           writer.write(zone, SAVE_LIMIT);
         }
       }

@@ -387,7 +387,7 @@ final class NamedKeeper {
   }
 
   private Duration timeToLoad(Set<Name> zones) {
-    return files.timeToLoad(zones).multipliedBy(patience);
+    return files.loadTimes().of(zones).multipliedBy(patience);
   }
 
   private boolean isSilentAfterItsGrace() throws InterruptedException {

@@ -69,17 +69,27 @@ class AdviceTest {
   }
 
   private static ClusterStatus status(Set<MemberId> inSync, MemberStatus... members) {
+    return status(Optional.empty(), inSync, members);
+  }
+
+  private static ClusterStatus status(
+      Optional<String> holder, Set<MemberId> inSync, MemberStatus... members) {
     Lease lease =
         new Lease(
-            Optional.empty(),
-            1,
-            1,
-            Instant.EPOCH,
-            Duration.ofSeconds(5),
-            inSync,
-            Set.of(),
-            Optional.empty());
+            holder, 1, 1, Instant.EPOCH, Duration.ofSeconds(5), inSync, Set.of(), Optional.empty());
     return new ClusterStatus(CLUSTER, Optional.empty(), Optional.of(lease), List.of(members));
+  }
+
+  @Test
+  void a_holder_of_the_lease_that_runs_and_is_silent_is_not_said_to_be_gone() {
+    Optional<String> holder = Optional.of(FIRST.name());
+    Set<MemberId> inSync = Set.of(new MemberId(FIRST.name(), "this-disk"));
+    MemberStatus busy =
+        MemberStatus.silent(FIRST, OptionalLong.of(7), OptionalLong.of(8), "it does not answer");
+
+    assertThat(status(holder, inSync, busy).whyNoLeader())
+        .isEqualTo("demo-primary-0 holds the lease, but it does not answer");
+    assertThat(status(holder, inSync, silent(FIRST)).whyNoLeader()).isEqualTo("nobody leads now");
   }
 
   @Test

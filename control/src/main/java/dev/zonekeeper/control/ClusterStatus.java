@@ -59,6 +59,16 @@ public record ClusterStatus(
     return leading().map(MemberStatus::name);
   }
 
+  /** Why there is no {@link #leader}, as a clause: one may lead, and be too busy to say so. */
+  public String whyNoLeader() {
+    return members.stream()
+        .filter(member -> !member.answers() && member.agentPid() != null)
+        .filter(member -> lease.filter(l -> l.isHeldBy(member.name())).isPresent())
+        .map(member -> "%s holds the lease, but %s".formatted(member.name(), member.why()))
+        .findFirst()
+        .orElse("nobody leads now");
+  }
+
   private Optional<MemberStatus> leading() {
     return members.stream()
         .filter(MemberStatus::leads)

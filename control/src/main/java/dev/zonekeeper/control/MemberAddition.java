@@ -50,9 +50,12 @@ public final class MemberAddition {
       throws IOException, OperationFailed {
     NewMember member = NewMember.of(folder, kind, name, basePort);
     StatusReader reader = new StatusReader(folder);
-    if (reader.read().leader().isEmpty()) {
+    ClusterStatus status = reader.read();
+    if (status.leader().isEmpty()) {
       throw OperationFailed.refused(
-          "nobody leads now, so nobody can take a member in; see: " + folder.statusCommand());
+          status.whyNoLeader()
+              + ", so nobody can take a member in; see: "
+              + folder.statusCommand());
     }
     begin(member);
     waiting.until(

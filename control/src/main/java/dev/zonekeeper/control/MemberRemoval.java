@@ -93,7 +93,9 @@ public final class MemberRemoval {
     }
     if (status.leader().isEmpty()) {
       throw OperationFailed.refused(
-          "nobody leads now, so nobody can take a member out; see: " + folder.statusCommand());
+          status.whyNoLeader()
+              + ", so nobody can take a member out; see: "
+              + folder.statusCommand());
     }
     Optional<String> zone = status.zoneLastHeldBy(name);
     if (zone.isPresent()) {

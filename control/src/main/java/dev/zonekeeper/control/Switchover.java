@@ -85,7 +85,7 @@ public final class Switchover {
       throws IOException, OperationFailed {
     if (status.leader().isEmpty()) {
       throw OperationFailed.refused(
-          "nobody leads now, so nobody can hand over; see: " + place.statusCommand());
+          status.whyNoLeader() + ", so nobody can hand over; see: " + place.statusCommand());
     }
     String leader = status.leader().get();
     if (to.isEmpty()) {

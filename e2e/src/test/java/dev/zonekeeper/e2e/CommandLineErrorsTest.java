@@ -2,7 +2,10 @@ package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.e2e.LocalCluster.Signal;
+import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +96,26 @@ final class CommandLineErrorsTest {
     assertOneLine(outcome.expect(2));
     assertThat(outcome.err()).contains("" + taken);
     assertThat(dir).doesNotExist();
+  }
+
+  @Test
+  void an_agent_that_cannot_finish_its_start_leaves_no_named_running() throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String standby = cluster.status().standbys().getFirst();
+    cluster.kill(standby, What.AGENT, Signal.TERM);
+    cluster.awaitStatus("it has ended", s -> s.member(standby).agentPid() == null);
+    String settings = cluster.folder(standby).resolve("agent.json").toString();
+
+    try (ServerSocket taken = new ServerSocket()) {
+      taken.bind(cluster.agent(standby).http());
+      Program.Outcome outcome =
+          Program.of(Repository.zonekeeper().toString(), "agent", "--config", settings).run();
+
+      assertThat(outcome.exit()).isNotZero();
+      assertThat(outcome.out() + outcome.err()).contains("named runs, pid");
+    }
+
+    assertThat(cluster.status().member(standby).namedPid()).isNull();
   }
 
   @ParameterizedTest

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.xbill.DNS.DClass;
@@ -146,12 +145,12 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public long octets(Name zone) {
-    return files.size(Set.of(zone));
+    return files.size(zone);
   }
 
   @Override
   public boolean hasLongRecords(Name zone) {
-    return files.hasLongRecords(zone);
+    return files.loadTimes().hasLongRecords(zone);
   }
 
   @Override

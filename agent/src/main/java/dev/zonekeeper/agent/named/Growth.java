@@ -83,7 +83,7 @@ public final class Growth {
 
   void look() {
     Map<Name, Long> sizes = new HashMap<>();
-    zones.get().forEach(zone -> sizes.put(zone, files.size(Set.of(zone))));
+    zones.get().forEach(zone -> sizes.put(zone, files.size(zone)));
     long largest = sizes.values().stream().mapToLong(size -> size).max().orElse(0);
     full =
         memoryTaken.getAsDouble() > FULL || largest > diskLeft.getAsLong()

@@ -116,7 +116,7 @@ public final class JournalUpkeep {
 
   private void look(Name zone) throws IOException {
     files.noteJournal(zone, false);
-    files.lookForLongRecords(zone);
+    files.loadTimes().lookForLongRecords(zone);
     if (files.isCutOff(zone)) {
       writeSoon(zone);
     }
@@ -124,15 +124,22 @@ public final class JournalUpkeep {
     long saved = sizeWhenSaved.getOrDefault(zone, 0L);
     if (size < saved) {
       sizeWhenSaved.put(zone, size); // BIND has shortened it
-    } else if (size - saved >= LEAST_GROWTH
-        && size - saved >= Math.min(files.fileSize(zone), MOST_GROWTH)) {
+    } else if (size - saved >= growthUntilWritten(files.fileSize(zone))) {
       writeSoon(zone);
     } else if (size > saved && files.mayHaveAHole(zone)) {
       writeSoon(zone);
-    } else if (size > saved && spare > 0 && !due.contains(zone) && files.isSlowToReplay(zone)) {
+    } else if (size > saved
+        && spare > 0
+        && !due.contains(zone)
+        && files.loadTimes().isSlowToReplay(zone)) {
       spare -= files.fileSize(zone) + size - saved;
       writeSoon(zone);
     }
+  }
+
+  /** By how many octets the journal beside a file of that size grows until the zone is written. */
+  static long growthUntilWritten(long fileSize) {
+    return Math.clamp(fileSize, LEAST_GROWTH, MOST_GROWTH);
   }
 
   private void writeSoon(Name zone) {

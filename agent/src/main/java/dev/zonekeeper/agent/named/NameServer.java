@@ -343,13 +343,17 @@ public final class NameServer implements AutoCloseable {
     });
   }
 
-  /** {@link #stop} within 10 s. */
+  /**
+   * Kills a named that was not {@linkplain #stop stopped}, and tells no listener: its files are as
+   * after a crash. Returns when it is gone.
+   */
   @Override
   public void close() {
+    exitListeners.clear();
+    kill();
     try {
-      stop(Duration.ofSeconds(10));
+      awaitKilled();
     } catch (InterruptedException e) {
-      kill();
       Thread.currentThread().interrupt();
     }
   }

@@ -21,7 +21,7 @@ import org.xbill.DNS.Name;
  * them one by one.
  */
 public final class SlowZones {
-  /** The processor time that a zone may need, beyond {@link ZoneFiles#timeToLoad}. */
+  /** The processor time that a zone may need, beyond {@link LoadTimes#of}. */
   public static final Duration ALLOWANCE = Duration.ofSeconds(10);
 
   /** A try that gets less of a processor than one part in so many is ended, and tells nothing. */
@@ -59,7 +59,7 @@ public final class SlowZones {
             .collect(Collectors.toMap(zone -> zone, zone -> files.size(zone.zone())));
     Comparator<ZoneSpec> bySize = Comparator.comparing(sizes::get);
     for (ZoneSpec zone : sizes.keySet().stream().sorted(bySize.reversed()).toList()) {
-      if (needsMore(zone.zone(), allowance.plus(files.timeToLoad(Set.of(zone.zone()))))) {
+      if (needsMore(zone.zone(), allowance.plus(files.loadTimes().of(Set.of(zone.zone()))))) {
         slow.put(zone.zone(), zone.id());
         return Optional.of(zone.zone());
       }

@@ -46,9 +46,6 @@ public final class ZoneFiles {
   private static final String QUARANTINE = "quarantine";
   private static final String SUFFIX = ".zone";
 
-  /** Octets. named loads ten times as many, where nothing else is to be done. */
-  private static final long LOADED_PER_MILLI = 2_000;
-
   private static final Duration FIRST_POLL = Duration.ofMillis(2);
   private static final Duration LAST_POLL = Duration.ofMillis(160);
 
@@ -56,9 +53,9 @@ public final class ZoneFiles {
   private final Clock clock;
   private final Quarantine quarantine;
   private final JournalNotes journals;
-  private final Map<Name, LongRecords> longRecords = new ConcurrentHashMap<>();
+  private final LoadTimes loadTimes = new LoadTimes(this);
   private volatile Map<Name, String> ids = Map.of();
-  private volatile Served maybeServed = new Served(Set.of());
+  private volatile ServedZones maybeServed = new ServedZones(Set.of());
 
   /** Names of files of zones that are being made, and that no catalog has yet. */
   private final Set<String> begun = ConcurrentHashMap.newKeySet();
@@ -77,6 +74,11 @@ public final class ZoneFiles {
   /** Where what must go is moved to, {@code quarantine/} of the data folder. */
   public Quarantine quarantine() {
     return quarantine;
+  }
+
+  /** How long named may need for these files. */
+  public LoadTimes loadTimes() {
+    return loadTimes;
   }
 
   /**
@@ -185,36 +187,19 @@ public final class ZoneFiles {
 
   /** From now on a name means the zone with this id. */
   public void ids(Map<Name, String> now) {
-    Set<Name> either = new HashSet<>(maybeServed.zones());
-    either.addAll(now.keySet());
-    maybeServed = new Served(either);
-    longRecords.keySet().removeIf(zone -> !Objects.equals(now.get(zone), ids.get(zone)));
+    maybeServed = maybeServed.and(now.keySet());
+    loadTimes.forget(zone -> !Objects.equals(now.get(zone), ids.get(zone)));
     ids = Map.copyOf(now);
   }
 
   /** named has read which zones there are, and has no others any more. */
   public void areServed() {
-    maybeServed = new Served(ids.keySet());
+    maybeServed = new ServedZones(ids.keySet());
   }
 
   /** Whether a name belongs to a zone below the given one that named has, or may have. */
   public boolean isInZoneBelow(Name zone, Name owner) {
-    Served now = maybeServed;
-    for (int labels = Math.min(owner.labels(), now.mostLabels());
-        labels > zone.labels();
-        labels--) {
-      if (now.zones().contains(new Name(owner, owner.labels() - labels))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** A client's name may have far more labels than any zone, and those need no look. */
-  private record Served(Set<Name> zones, int mostLabels) {
-    Served(Set<Name> zones) {
-      this(zones, zones.stream().mapToInt(Name::labels).max().orElse(0));
-    }
+    return maybeServed.haveBelow(zone, owner);
   }
 
   /** The zone's file: the same for equal names (RFC 4343), another for different ones. */
@@ -252,52 +237,9 @@ public final class ZoneFiles {
     return whole.startsWith(name + "+") && whole.endsWith(SUFFIX);
   }
 
-  /** What named has to read to load the zones, in bytes. */
-  public long size(Set<Name> zones) {
-    return zones.stream().mapToLong(this::size).sum();
-  }
-
-  long size(Name zone) {
+  /** The zone's file and journal together, in bytes. */
+  public long size(Name zone) {
     return fileSize(zone) + journalSize(zone);
-  }
-
-  /** How long named may need to load the zones, and to replay their journals. */
-  public Duration timeToLoad(Set<Name> zones) {
-    long octets = zones.stream().mapToLong(zone -> size(zone) + weightOfLongRecords(zone)).sum();
-    return Duration.ofMillis(octets / LOADED_PER_MILLI);
-  }
-
-  /** Whether named would sooner have written the zone than replayed its {@link LongRecords}. */
-  public boolean isSlowToReplay(Name zone) {
-    long weight = weightOfLongRecords(zone);
-    return weight >= JournalUpkeep.LEAST_GROWTH && weight >= 2 * fileSize(zone);
-  }
-
-  /** Finds out what {@link #hasLongRecords} says from now on. */
-  void lookForLongRecords(Name zone) throws IOException {
-    longRecordsOf(zone).look(file(zone), weightOfLongRecords(zone) > 0);
-  }
-
-  /** Whether the zone may have had records of more than 2 KiB a moment ago. Reads nothing. */
-  public boolean hasLongRecords(Name zone) {
-    LongRecords records = longRecords.get(zone);
-    return records != null && records.wereSeen();
-  }
-
-  private LongRecords longRecordsOf(Name zone) {
-    return longRecords.computeIfAbsent(zone, _ -> new LongRecords());
-  }
-
-  private long weightOfLongRecords(Name zone) {
-    LongRecords records = longRecordsOf(zone);
-    try {
-      return records.areIn(journal(zone))
-          ? savedSerial(zone).stream().map(at -> records.weightAfter(new ZoneSerial(at))).sum()
-          : 0;
-    } catch (IOException e) {
-      LOG.debug("zone {}: its journal cannot be read: {}", zone, e.getMessage());
-      return 0;
-    }
   }
 
   /** Whether there is a file of the zone, or a journal. */

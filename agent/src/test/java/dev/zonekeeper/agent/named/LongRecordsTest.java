@@ -46,13 +46,23 @@ class LongRecordsTest {
     for (int i = 0; i < 60; i++) {
       add("short" + i, 1_000);
     }
-    assertThat(files.isSlowToReplay(ZONE)).isFalse();
-    assertThat(files.timeToLoad(Set.of(ZONE))).isLessThan(Duration.ofMillis(100));
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isFalse();
+    assertThat(files.loadTimes().of(Set.of(ZONE))).isLessThan(Duration.ofMillis(300));
 
     add("long", 60_000);
 
-    assertThat(files.isSlowToReplay(ZONE)).isTrue();
-    assertThat(files.timeToLoad(Set.of(ZONE))).isGreaterThan(Duration.ofSeconds(1));
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isTrue();
+    assertThat(files.loadTimes().of(Set.of(ZONE))).isGreaterThan(Duration.ofSeconds(1));
+  }
+
+  /** A megabyte of short records with long lists, such as CSYNC, takes more than 2 s. */
+  @Test
+  void whatMayHaveToBeReplayedGetsMoreTimeThanTheRestOfAJournal() throws Exception {
+    Files.write(files.journal(ZONE), new byte[200_000]);
+    assertThat(files.loadTimes().of(Set.of(ZONE))).isGreaterThan(Duration.ofMillis(480));
+
+    Files.write(files.journal(ZONE), new byte[20_000_000]);
+    assertThat(files.loadTimes().of(Set.of(ZONE))).isLessThan(Duration.ofSeconds(11));
   }
 
   @Test
@@ -62,13 +72,13 @@ class LongRecordsTest {
     new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false).look();
 
     assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
-    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isFalse();
 
     Update deletion = new Update(ZONE);
     deletion.delete(Name.fromString("long", ZONE));
     assertThat(NamedFixture.send(server, deletion, fixture.userKey)).isZero();
 
-    assertThat(files.isSlowToReplay(ZONE)).isTrue();
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isTrue();
   }
 
   @Test
@@ -90,8 +100,8 @@ class LongRecordsTest {
   }
 
   private boolean hasLongRecords() throws Exception {
-    files.lookForLongRecords(ZONE);
-    return files.hasLongRecords(ZONE);
+    files.loadTimes().lookForLongRecords(ZONE);
+    return files.loadTimes().hasLongRecords(ZONE);
   }
 
   @Test
@@ -100,7 +110,7 @@ class LongRecordsTest {
 
     add("long", 60_000);
 
-    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isFalse();
   }
 
   @Test
@@ -108,13 +118,13 @@ class LongRecordsTest {
     for (int i = 0; i < 5; i++) {
       add("short" + i, 1_000);
     }
-    assertThat(files.isSlowToReplay(ZONE)).isFalse();
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isFalse();
     new ZoneWriter(server, files).write(ZONE, LIMIT);
     Files.delete(files.journal(ZONE));
 
     add("long", 60_000);
 
-    assertThat(files.isSlowToReplay(ZONE)).isTrue();
+    assertThat(files.loadTimes().isSlowToReplay(ZONE)).isTrue();
   }
 
   @Test

@@ -215,7 +215,6 @@ public final class NamedFixture implements AutoCloseable {
 
   @Override
   public void close() {
-    servers.forEach(NameServer::kill);
     servers.forEach(NameServer::close);
   }
 }

@@ -1,0 +1,87 @@
+package dev.zonekeeper.agent.named;
+
+import dev.zonekeeper.core.ZoneSerial;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+
+/**
+ * How long named may need for a member's {@link ZoneFiles}, at a start or a change of role: it
+ * loads each file, and replays what the journal has beyond it. Thread-safe.
+ */
+public final class LoadTimes {
+  private static final Logger LOG = LoggerFactory.getLogger(LoadTimes.class);
+
+  /** Octets. named loads ten times as many, where nothing else is to be done. */
+  private static final long LOADED_PER_MILLI = 2_000;
+
+  /** What is replayed counts so many times more: a megabyte of NSEC records takes 2.4 s. */
+  private static final int REPLAYED = 4;
+
+  private final ZoneFiles files;
+  private final Map<Name, LongRecords> longRecords = new ConcurrentHashMap<>();
+
+  LoadTimes(ZoneFiles files) {
+    this.files = files;
+  }
+
+  /** Of these zones together, at worst. */
+  public Duration of(Set<Name> zones) {
+    return Duration.ofMillis(zones.stream().mapToLong(this::weight).sum() / LOADED_PER_MILLI);
+  }
+
+  /** Octets. */
+  private long weight(Name zone) {
+    long file = files.fileSize(zone);
+    long journal = files.journalSize(zone);
+    long replayed = Math.min(journal, JournalUpkeep.growthUntilWritten(file));
+    return file + journal + REPLAYED * replayed + weightOfLongRecords(zone);
+  }
+
+  /** Whether named would sooner have written the zone than replayed its {@link LongRecords}. */
+  public boolean isSlowToReplay(Name zone) {
+    long weight = weightOfLongRecords(zone);
+    return weight >= JournalUpkeep.LEAST_GROWTH && weight >= 2 * files.fileSize(zone);
+  }
+
+  /** Finds out what {@link #hasLongRecords} says from now on. */
+  void lookForLongRecords(Name zone) throws IOException {
+    longRecordsOf(zone).look(files.file(zone), weightOfLongRecords(zone) > 0);
+  }
+
+  /** Whether the zone may have had records of more than 2 KiB a moment ago. Reads nothing. */
+  public boolean hasLongRecords(Name zone) {
+    LongRecords records = longRecords.get(zone);
+    return records != null && records.wereSeen();
+  }
+
+  /** These names mean other zones now, or none. */
+  void forget(Predicate<Name> zones) {
+    longRecords.keySet().removeIf(zones);
+  }
+
+  private LongRecords longRecordsOf(Name zone) {
+    return longRecords.computeIfAbsent(zone, _ -> new LongRecords());
+  }
+
+  private long weightOfLongRecords(Name zone) {
+    LongRecords records = longRecordsOf(zone);
+    try {
+      if (!records.areIn(files.journal(zone))) {
+        return 0;
+      }
+      return files.savedSerial(zone).stream()
+          .map(saved -> records.weightAfter(new ZoneSerial(saved)))
+          .sum();
+    } catch (IOException e) {
+      LOG.debug("zone {}: its journal cannot be read: {}", zone, e.getMessage());
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.zonekeeper.agent;
+
+import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
+import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.zonekeeper.agent.home.MemberHome;
+import dev.zonekeeper.agent.named.NameServer;
+import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.agent.named.NamedHealth;
+import dev.zonekeeper.agent.named.NamedSettings;
+import dev.zonekeeper.agent.named.Serving;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With a real named. */
+class NamedKeeperTest implements NamedKeeper.Listener {
+  private final CountDownLatch restarted = new CountDownLatch(1);
+
+  @TempDir Path folder;
+  private NamedFixture fixture;
+  private NameServer server;
+  private MemberHome home;
+  private NamedHealth probe;
+  private NamedKeeper keeper;
+
+  @BeforeEach
+  void open() throws Exception {
+    fixture = new NamedFixture(folder);
+    NamedSettings settings = fixture.settings("primary-0");
+    home = MemberHome.open("primary-0", settings.workDir(), new SecureRandom());
+    server = fixture.server(settings);
+    probe = new NamedHealth(server.address(), new SecureRandom());
+    fixture.seed(settings, ZONE, 1);
+    Serving serving =
+        new Serving(fixture.members, List.of(new ZoneSpec(ZONE, List.of(), List.of())), List.of());
+    ZonePlan plan = new ZonePlan(serving, Map.of(ZONE, ZoneSpec.FIRST), Map.of());
+    keeper = new NamedKeeper(server, NamedFixture.files(settings), home, probe, plan, this);
+    keeper.start();
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    fixture.close();
+    probe.close();
+    home.close();
+  }
+
+  @Test
+  void aNamedThatOwesAnAnswerIsReplacedByOneThatOwesNone() throws Exception {
+    long first = server.pid().orElseThrow();
+    Exchanger late =
+        (_, _) -> {
+          throw new OutcomeUnknownException("no answer in time");
+        };
+    assertThatThrownBy(() -> server.unanswered().counting(late).exchange(new byte[0], LIMIT))
+        .isInstanceOf(OutcomeUnknownException.class);
+
+    keeper.endLateUpdates();
+
+    assertThat(restarted.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(server.pid().orElseThrow()).isNotEqualTo(first);
+    assertThat(server.unanswered().any()).isFalse();
+  }
+
+  @Test
+  void oneThatHasAnsweredAllGoesOn() throws Exception {
+    long first = server.pid().orElseThrow();
+    server.unanswered().counting((update, _) -> update).exchange(new byte[0], LIMIT);
+
+    keeper.endLateUpdates();
+
+    assertThat(probe.probe(ZONE, LIMIT)).isInstanceOf(NamedHealth.Alive.class);
+    assertThat(server.pid()).hasValue(first);
+  }
+
+  @Override
+  public void health(boolean healthy) {}
+
+  @Override
+  public void restarted() {
+    restarted.countDown();
+  }
+
+  @Override
+  public void dataLost() {}
+}
