@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,9 +32,27 @@ final class LongRecords {
 
   private record Change(ZoneSerial to, long weight) {}
 
+  /**
+   * named appends to a file, or puts another in its place, which a client can make just as long. It
+   * sets the time of the last change without making one.
+   *
+   * @param which differs from that of the files before it
+   */
+  private record Version(List<Object> which, long length) {
+    static final Version NONE = new Version(List.of(), 0);
+
+    static Version of(Path file) throws IOException {
+      if (!file.toFile().exists()) {
+        return NONE; // thousands may be missing, and an exception is dear
+      }
+      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+      return new Version(List.of(String.valueOf(now.fileKey()), now.creationTime()), now.size());
+    }
+  }
+
   private final List<Change> changes = new ArrayList<>();
-  private long length;
-  private long fileLength;
+  private Version ofJournal = Version.NONE;
+  private Version ofFile = Version.NONE;
   private boolean areInFile;
   private volatile boolean wereSeen;
 
@@ -42,14 +61,14 @@ final class LongRecords {
 
   /** Reads what is new in the journal, which need not be there; whether it has any. */
   synchronized boolean areIn(Path journal) throws IOException {
-    long now = journal.toFile().length();
-    if (now != length) {
+    Version now = Version.of(journal);
+    if (!now.equals(ofJournal)) {
       try (FileChannel channel = FileChannel.open(journal)) {
         readOn(channel);
-        length = read.end(); // named writes the head last
+        ofJournal = new Version(now.which(), read.end()); // named writes the head last
       } catch (NoSuchFileException | EOFException e) {
         forget();
-        length = now;
+        ofJournal = now;
       }
     }
     return !changes.isEmpty();
@@ -81,10 +100,10 @@ final class LongRecords {
   }
 
   private synchronized boolean areInFile(Path file) throws IOException {
-    long now = file.toFile().length();
-    if (now != fileLength) {
-      areInFile = now > SHORT_LINE && hasALongLine(file);
-      fileLength = now;
+    Version now = Version.of(file);
+    if (!now.equals(ofFile)) {
+      areInFile = now.length() > SHORT_LINE && hasALongLine(file);
+      ofFile = now;
     }
     return areInFile;
   }

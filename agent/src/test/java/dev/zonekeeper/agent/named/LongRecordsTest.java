@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
@@ -97,6 +98,17 @@ class LongRecordsTest {
     assertThat(NamedFixture.send(server, deletion, fixture.userKey)).isZero();
     writer.write(ZONE, LIMIT);
     assertThat(hasLongRecords()).isFalse();
+  }
+
+  @Test
+  void oneIsSeenInAFileThatIsJustAsLongAsTheOneBefore() throws Exception {
+    Files.writeString(files.file(ZONE), "123456789\n".repeat(1_000));
+    assertThat(hasLongRecords()).isFalse();
+
+    Path next = Files.writeString(folder.resolve("next"), "1234567890".repeat(1_000));
+    Files.move(next, files.file(ZONE), StandardCopyOption.ATOMIC_MOVE);
+
+    assertThat(hasLongRecords()).isTrue();
   }
 
   private boolean hasLongRecords() throws Exception {
