@@ -1,7 +1,9 @@
 package dev.zonekeeper.dns;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -47,12 +49,12 @@ public final class UpdateExtent {
       if (owner != null) {
         Node node = nodes.computeIfAbsent(owner, name -> new Node(others, name.equals(apex)));
         if (change.type() != Type.ANY) {
-          node.rrsets.computeIfAbsent(change.type(), type -> new Rrset(ofType));
+          node.names(change.type(), ofType);
         }
         node.mayBeEmptied |= change.dclass() != DClass.IN || change.type() == Type.DS;
         if (change.type() == Type.NS && change.dclass() != DClass.IN) {
           node.mayEndDelegation = true;
-          node.rrsets.computeIfAbsent(Type.DS, type -> new Rrset(ofType));
+          node.names(Type.DS, ofType);
         }
       }
     }
@@ -170,9 +172,16 @@ public final class UpdateExtent {
     /** Of the types that the update names. */
     private final Map<Integer, Rrset> rrsets = new HashMap<>();
 
+    /**
+     * Those that may have got something since all of the name was last deleted. An update may name
+     * thousands of types, and delete all as often.
+     */
+    private final List<Rrset> filled = new ArrayList<>();
+
     private final boolean isApex;
     private boolean mayEndDelegation;
     private boolean mayBeEmptied;
+    private int inRrsets;
     private int others;
 
     /** For the long ones among those. */
@@ -187,6 +196,15 @@ public final class UpdateExtent {
       this.before = others;
     }
 
+    void names(int type, int records) {
+      if (!rrsets.containsKey(type)) {
+        Rrset rrset = new Rrset(records);
+        rrsets.put(type, rrset);
+        filled.add(rrset);
+        inRrsets += records;
+      }
+    }
+
     void has(int type, String form, int forItsLength) {
       Rrset rrset = rrsets.get(type);
       before++;
@@ -195,6 +213,7 @@ public final class UpdateExtent {
         more += forItsLength;
       } else {
         rrset.more += forItsLength;
+        inRrsets++;
         rrset.records++;
         rrset.before++;
         rrset.form = form;
@@ -203,27 +222,44 @@ public final class UpdateExtent {
 
     int delete(int type) {
       if (type == Type.ANY) {
-        int forLongOnes = more + rrsets.values().stream().mapToInt(Rrset::takeMore).sum();
-        more = 0;
-        return forLongOnes + Math.max(clear(), Math.min(before, MOST_OF_A_NAME));
+        return deleteAll();
       }
       Rrset rrset = rrsets.get(type);
       return rrset.takeMore()
           + Math.max(clear(rrset), type == Type.PTR || type == Type.SRV ? rrset.before : 0);
     }
 
-    private int clear() {
-      int gone = others + rrsets.values().stream().mapToInt(this::clear).sum();
+    private int deleteAll() {
+      int changed = more + Math.min(Math.max(others + inRrsets, before), MOST_OF_A_NAME);
+      for (Rrset rrset : filled) {
+        changed += rrset.takeMore();
+        clear(rrset);
+      }
+      filled.clear();
       others = 0;
-      return Math.min(gone, MOST_OF_A_NAME);
+      more = 0;
+      return changed;
     }
 
     private int clear(Rrset rrset) {
-      return isApex ? rrset.records : rrset.clear();
+      int gone = rrset.records;
+      if (!isApex) {
+        rrset.records = 0;
+        inRrsets -= gone;
+      }
+      return gone;
     }
 
     int add(int type, String form) {
-      return type == Type.ANY ? 0 : rrsets.get(type).add(form);
+      if (type == Type.ANY) {
+        return 0;
+      }
+      Rrset rrset = rrsets.get(type);
+      int had = rrset.records;
+      int changed = rrset.add(form);
+      inRrsets += rrset.records - had;
+      filled.add(rrset);
+      return changed;
     }
   }
 
@@ -238,12 +274,6 @@ public final class UpdateExtent {
     Rrset(int records) {
       this.records = records;
       this.before = records;
-    }
-
-    int clear() {
-      int gone = records;
-      records = 0;
-      return gone;
     }
 
     int takeMore() {
