@@ -159,7 +159,8 @@ public final class UpdateExtent {
     }
     nodes.forEach((owner, node) -> {
       if (node.mayEndDelegation) {
-        changed.accept(owner, node.rrsets.get(Type.DS).records);
+        Rrset ds = node.rrsets.get(Type.DS);
+        changed.accept(owner, ds.records + ds.more);
       }
       if (node.mayBeEmptied) {
         changed.accept(owner, EmptiedNames.weight(owner) - 1);

@@ -69,6 +69,16 @@ class UpdateExtentTest {
   }
 
   @Test
+  void a_long_ds_record_counts_as_such_when_its_delegation_ends() {
+    has(new NSRecord(HOST, DClass.IN, 60, name("ns")));
+    has(new DSRecord(HOST, DClass.IN, 60, 1, 8, 200, new byte[60 * 1024]));
+
+    update.delete(HOST, Type.NS);
+
+    assertThat(records()).isEqualTo(2 + 60 * 60);
+  }
+
+  @Test
   void the_ds_records_of_a_name_go_with_its_name_server() {
     NSRecord server = new NSRecord(HOST, DClass.IN, 60, name("ns"));
     has(server);

@@ -116,7 +116,7 @@ public final class JournalUpkeep {
 
   private void look(Name zone) throws IOException {
     files.noteJournal(zone, false);
-    files.loadTimes().lookForLongRecords(zone);
+    var _ = files.loadTimes().hasLongRecords(zone); // leaves the next update little to read
     if (files.isCutOff(zone)) {
       writeSoon(zone);
     }

@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.named;
 
-import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -50,15 +49,20 @@ public final class LoadTimes {
     return weight >= JournalUpkeep.LEAST_GROWTH && weight >= 2 * files.fileSize(zone);
   }
 
-  /** Finds out what {@link #hasLongRecords} says from now on. */
-  void lookForLongRecords(Name zone) throws IOException {
-    longRecordsOf(zone).look(files.file(zone), weightOfLongRecords(zone) > 0);
-  }
-
-  /** Whether the zone may have had records of more than 2 KiB a moment ago. Reads nothing. */
+  /**
+   * Whether the zone may have records of more than 2 KiB now. Reads what is new in its files: the
+   * journal first, for what leaves that is in the file.
+   */
   public boolean hasLongRecords(Name zone) {
-    LongRecords records = longRecords.get(zone);
-    return records != null && records.wereSeen();
+    if (!longRecords.containsKey(zone) && !files.exist(zone)) {
+      return false; // a client may name any zone: nothing is remembered of it
+    }
+    try {
+      return weightOfLongRecords(zone) > 0 || longRecordsOf(zone).areInFile(files.file(zone));
+    } catch (IOException e) {
+      LOG.debug("zone {}: its file cannot be read: {}", zone, e.getMessage());
+      return true;
+    }
   }
 
   /** These names mean other zones now, or none. */
@@ -73,12 +77,7 @@ public final class LoadTimes {
   private long weightOfLongRecords(Name zone) {
     LongRecords records = longRecordsOf(zone);
     try {
-      if (!records.areIn(files.journal(zone))) {
-        return 0;
-      }
-      return files.savedSerial(zone).stream()
-          .map(saved -> records.weightAfter(new ZoneSerial(saved)))
-          .sum();
+      return records.areIn(files.journal(zone)) ? records.weightAfter(files.savedSerial(zone)) : 0;
     } catch (IOException e) {
       LOG.debug("zone {}: its journal cannot be read: {}", zone, e.getMessage());
       return 0;

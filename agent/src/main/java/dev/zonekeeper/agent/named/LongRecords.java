@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The long records of one zone, above all those that its journal adds and deletes. named makes a
@@ -54,7 +55,6 @@ final class LongRecords {
   private Version ofJournal = Version.NONE;
   private Version ofFile = Version.NONE;
   private boolean areInFile;
-  private volatile boolean wereSeen;
 
   /** What has been read. */
   private JournalNotes.Span read = JournalNotes.Span.NONE;
@@ -78,28 +78,16 @@ final class LongRecords {
    * How many octets of ordinary changes are replayed in as much time as those that were read, at
    * worst.
    *
-   * @param saved the serial of the zone's file: what has led to it is not replayed
+   * @param saved the serial of the zone's file: what has led to it is not replayed. Empty: not
+   *     known
    */
-  synchronized long weightAfter(ZoneSerial saved) {
-    changes.removeIf(change -> !change.to().isAfter(saved));
+  synchronized long weightAfter(OptionalLong saved) {
+    saved.ifPresent(at -> changes.removeIf(change -> !change.to().isAfter(new ZoneSerial(at))));
     return changes.stream().mapToLong(Change::weight).sum();
   }
 
-  /**
-   * Looks whether the zone may have any, in its file or by its journal.
-   *
-   * @param areInJournal found out before: what has left the journal since is in the file
-   */
-  void look(Path file, boolean areInJournal) throws IOException {
-    wereSeen = areInJournal || areInFile(file);
-  }
-
-  /** At the last {@link #look}. Does not block. */
-  boolean wereSeen() {
-    return wereSeen;
-  }
-
-  private synchronized boolean areInFile(Path file) throws IOException {
+  /** Whether the zone's file, which need not be there, may have any. Each is read once. */
+  synchronized boolean areInFile(Path file) throws IOException {
     Version now = Version.of(file);
     if (!now.equals(ofFile)) {
       areInFile = now.length() > SHORT_LINE && hasALongLine(file);
@@ -108,6 +96,7 @@ final class LongRecords {
     return areInFile;
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
   private static boolean hasALongLine(Path file) throws IOException {
     byte[] part = new byte[8 * SHORT_LINE];
     int line = 0;
@@ -119,6 +108,7 @@ final class LongRecords {
             return true;
           }
         }
+        Thread.yield();
       }
     }
     return false;

@@ -111,8 +111,15 @@ class LongRecordsTest {
     assertThat(hasLongRecords()).isTrue();
   }
 
-  private boolean hasLongRecords() throws Exception {
-    files.loadTimes().lookForLongRecords(ZONE);
+  @Test
+  void oneIsSeenInTheJournalOfAFileThatDoesNotTellItsSerial() throws Exception {
+    add("long", 5_000);
+    Files.writeString(files.file(ZONE), "; as somebody has written it\n");
+
+    assertThat(hasLongRecords()).isTrue();
+  }
+
+  private boolean hasLongRecords() {
     return files.loadTimes().hasLongRecords(ZONE);
   }
 
