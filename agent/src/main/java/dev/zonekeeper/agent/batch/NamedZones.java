@@ -20,7 +20,7 @@ public interface NamedZones {
   /** How large the zone is, roughly, in octets. */
   long octets(Name zone);
 
-  /** Whether it may have records of more than 2 KiB. May have to read its file. */
+  /** Whether it may have records of more than 2 KiB, as of 0.1 s ago. May have to read its file. */
   default boolean hasLongRecords(Name zone) {
     return false;
   }

@@ -150,7 +150,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public boolean hasLongRecords(Name zone) {
-    return files.loadTimes().hasLongRecords(zone);
+    return files.loadTimes().mayMeetLongRecords(zone);
   }
 
   @Override

@@ -23,8 +23,14 @@ public final class LoadTimes {
   /** What is replayed counts so many times more: a megabyte of NSEC records takes 2.4 s. */
   private static final int REPLAYED = 4;
 
+  /** What named can add in so short a time it can change as quickly. */
+  private static final Duration LOOK_HOLDS = Duration.ofMillis(100);
+
   private final ZoneFiles files;
   private final Map<Name, LongRecords> longRecords = new ConcurrentHashMap<>();
+
+  /** When a look before an update last found none, by {@link System#nanoTime}. */
+  private final Map<Name, Long> noneAt = new ConcurrentHashMap<>();
 
   LoadTimes(ZoneFiles files) {
     this.files = files;
@@ -50,13 +56,30 @@ public final class LoadTimes {
   }
 
   /**
+   * {@link #hasLongRecords}, to be asked before an update and while no other of the zone is at
+   * named: it reads ten times a second at most where there are none.
+   */
+  public boolean mayMeetLongRecords(Name zone) {
+    long now = System.nanoTime();
+    Long last = noneAt.get(zone);
+    if (last != null && now - last < LOOK_HOLDS.toNanos()) {
+      return false;
+    }
+    if (last == null && !files.exist(zone)) {
+      return false; // a client may name any zone: nothing is remembered of it
+    }
+    if (hasLongRecords(zone)) {
+      return true;
+    }
+    noneAt.put(zone, now);
+    return false;
+  }
+
+  /**
    * Whether the zone may have records of more than 2 KiB now. Reads what is new in its files: the
    * journal first, for what leaves that is in the file.
    */
-  public boolean hasLongRecords(Name zone) {
-    if (!longRecords.containsKey(zone) && !files.exist(zone)) {
-      return false; // a client may name any zone: nothing is remembered of it
-    }
+  boolean hasLongRecords(Name zone) {
     try {
       return weightOfLongRecords(zone) > 0 || longRecordsOf(zone).areInFile(files.file(zone));
     } catch (IOException e) {
@@ -68,6 +91,7 @@ public final class LoadTimes {
   /** These names mean other zones now, or none. */
   void forget(Predicate<Name> zones) {
     longRecords.keySet().removeIf(zones);
+    noneAt.keySet().removeIf(zones);
   }
 
   private LongRecords longRecordsOf(Name zone) {

@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.named;
 import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,15 @@ class LongRecordsTest {
     Files.writeString(files.file(ZONE), "; as somebody has written it\n");
 
     assertThat(hasLongRecords()).isTrue();
+  }
+
+  @Test
+  void updatesLearnOfOneWithoutTheUpkeep() throws Exception {
+    assertThat(files.loadTimes().mayMeetLongRecords(ZONE)).isFalse();
+
+    add("long", 5_000);
+
+    await().atMost(LIMIT).until(() -> files.loadTimes().mayMeetLongRecords(ZONE));
   }
 
   private boolean hasLongRecords() {
