@@ -387,7 +387,8 @@ class ElectTest {
     Replica.signal(a.shell(), "TERM");
 
     awaitStory("b leads");
-    assertThat(a.exit(20)).isEqualTo(Optional.of(143));
+    // KILL in the place of TERM where it takes most of the lease to find them all.
+    assertThat(a.exit(20)).isIn(Optional.of(143), Optional.of(137));
   }
 
   @Test
