@@ -36,8 +36,8 @@ final class LargeChanges {
   /** What a name has, as a rule, at most. */
   private static final int FEW = 10;
 
-  /** To change so many takes named hardly longer than to change one. */
-  private static final int LITTLE = 500;
+  /** To change so many takes named hardly longer than to change one, as a rule. */
+  static final int LITTLE = 500;
 
   private final ZoneLooks looks;
 
@@ -107,13 +107,9 @@ final class LargeChanges {
     return records <= MOST;
   }
 
-  /**
-   * How many records those may change that were let through as one, up to {@link #MOST}; 0 if that
-   * is little.
-   */
+  /** How many records those may change that were let through as one, up to {@link #MOST}. */
   static int work(List<ClientUpdate> updates) {
-    int most = updates.stream().mapToInt(LargeChanges::work).sum();
-    return most <= LITTLE ? 0 : Math.min(most, MOST);
+    return Math.min(updates.stream().mapToInt(LargeChanges::work).sum(), MOST);
   }
 
   /** All of it may be one record. */

@@ -74,6 +74,10 @@ final class Safeguards {
   private final PlacesOfKeys working =
       new PlacesOfKeys(LargeChanges.MOST, "large changes under way");
 
+  /** The same for little ones, which do not wait for those. 500 odd records can take 0.1 s. */
+  private final PlacesOfKeys workingLittle =
+      new PlacesOfKeys(8 * LargeChanges.LITTLE, "small changes under way");
+
   private final NamedZones zones;
   private final ZoneLooks looks;
   private final BiPredicate<Name, Name> hasRights;
@@ -163,15 +167,17 @@ final class Safeguards {
 
   /**
    * Waits until those that were let through may go to named as one: large changes of one key in a
-   * few zones would take all of its threads. Without rights they change nothing. A long message
-   * that is given up keeps its place for as long as named may work on it.
+   * few zones would take all of its threads, and so would little ones in many. Without rights they
+   * change nothing. A long message that is given up keeps its place for as long as named may work
+   * on it.
    */
   PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates, byte[] message)
       throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
     boolean mayMeetLongRecords = zones.hasLongRecords(first.zone());
     int work = Math.max(LargeChanges.work(updates), mayMeetLongRecords ? LargeChanges.MOST / 2 : 0);
-    var place = working.take(first, hasRights(first) ? work : 0);
+    PlacesOfKeys places = work > LargeChanges.LITTLE ? working : workingLittle;
+    var place = places.take(first, hasRights(first) ? work : 0);
     return message.length > SHORT || mayMeetLongRecords
         ? () -> doubts.whenOver(message, place::close)
         : place;

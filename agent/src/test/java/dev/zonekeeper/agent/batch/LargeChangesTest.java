@@ -25,7 +25,7 @@ import org.xbill.DNS.Update;
 
 class LargeChangesTest extends WithBatches {
   @ParameterizedTest
-  @CsvSource({"100, true, 1", "50, true, 2", "5, true, 12", "100, false, 7"})
+  @CsvSource({"100, true, 1", "50, true, 2", "100, false, 7"})
   void of_one_key_in_many_zones_few_are_at_named_and_small_ones_pass(
       int rrsets, boolean rights, int atOnce) throws Exception {
     hasRights = rights;
@@ -53,8 +53,17 @@ class LargeChangesTest extends WithBatches {
   }
 
   @Test
+  void of_little_ones_in_many_zones_eight_are_at_named() throws Exception {
+    assertAtNamedAtOnce(8, 5);
+  }
+
+  @Test
   void where_there_are_long_records_two_short_updates_of_a_key_are_at_named() throws Exception {
     soa.hasLongRecords();
+    assertAtNamedAtOnce(2, 1);
+  }
+
+  private void assertAtNamedAtOnce(int messages, int rrsets) throws Exception {
     Semaphore answers = new Semaphore(0);
     named =
         (message, _) -> {
@@ -62,11 +71,11 @@ class LargeChangesTest extends WithBatches {
           return answer(message, Rcode.NOERROR);
         };
     List<FutureTask<byte[]>> all = new ArrayList<>();
-    for (int zone = 0; zone < 5; zone++) {
-      all.add(start(deleting(1, Name.fromString("zone" + zone + ".invalid."))));
+    for (int zone = 0; zone < 12; zone++) {
+      all.add(start(deleting(rrsets, Name.fromString("zone" + zone + ".invalid."))));
     }
 
-    await().until(answers::getQueueLength, atNamed -> atNamed == 2);
+    await().until(answers::getQueueLength, atNamed -> atNamed == messages);
 
     answers.release(all.size());
     for (FutureTask<byte[]> update : all) {
@@ -111,7 +120,7 @@ class LargeChangesTest extends WithBatches {
 
   @Test
   void a_long_record_counts_as_many() throws Exception {
-    assertThat(LargeChanges.work(List.of(adding(4)))).isZero();
+    assertThat(LargeChanges.work(List.of(adding(4)))).isLessThan(LargeChanges.LITTLE);
     assertThat(LargeChanges.work(List.of(adding(240)))).isGreaterThan(LargeChanges.MOST / 3);
   }
 
