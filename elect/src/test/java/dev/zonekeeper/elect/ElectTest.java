@@ -387,8 +387,7 @@ class ElectTest {
     Replica.signal(a.shell(), "TERM");
 
     awaitStory("b leads");
-    // KILL in the place of TERM where it takes most of the lease to find them all.
-    assertThat(a.exit(20)).isIn(Optional.of(143), Optional.of(137));
+    assertThat(a.exit(20)).isEqualTo(Optional.of(143));
   }
 
   @Test
