@@ -79,8 +79,10 @@ class ElectTest {
       throws IOException {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--lease-file", folder.resolve("lease").toString()));
-    arguments.addAll(List.of("--lease-duration=4", "--renew-deadline=2", "--retry-period=0.5"));
     arguments.addAll(List.of(options));
+    if (arguments.stream().noneMatch(option -> option.startsWith("--lease-duration"))) {
+      arguments.addAll(List.of("--lease-duration=4", "--renew-deadline=2", "--retry-period=0.5"));
+    }
     if (!arguments.contains("--dir")) {
       arguments.addAll(
           List.of("--", "bash", "-c", "cd '" + folder + "'; NAME=" + name + "; . ./program"));
@@ -379,7 +381,8 @@ class ElectTest {
         }
         [ "$NAME" = a ] && below 200 || below 0
         """);
-    Replica a = start("a");
+    // Where it takes most of the lease to find them all, they get KILL in the place of TERM.
+    Replica a = start("a", "--lease-duration=12", "--renew-deadline=8", "--retry-period=0.5");
     awaitStory("a leads");
     start("b");
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
