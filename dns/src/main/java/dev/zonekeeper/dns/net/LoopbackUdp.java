@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -77,7 +78,7 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
     } catch (IOException e) {
       // A refusal that an earlier message met is reported here; this one did not leave.
       replace(line, at, "was closed");
-      throw new NotSentException(to + " does not listen: " + e.getMessage(), e);
+      throw new NotSentException(to + ": " + reason(e), e);
     }
     try {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -145,8 +146,12 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
         }
       }
     } catch (IOException e) {
-      replace(line, at, String.valueOf(e.getMessage()));
+      replace(line, at, reason(e));
     }
+  }
+
+  private static String reason(IOException e) {
+    return e instanceof PortUnreachableException ? "does not listen" : PooledConnection.reason(e);
   }
 
   /**

@@ -131,7 +131,8 @@ final class PooledConnection {
     ending.ended(this, reason);
   }
 
-  private static String reason(IOException e) {
+  /** Some exceptions of sockets have no message. */
+  static String reason(IOException e) {
     return Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
   }
 }

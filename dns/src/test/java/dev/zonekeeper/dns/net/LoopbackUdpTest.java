@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -71,6 +72,17 @@ class LoopbackUdpTest {
     }
 
     assertThat(otherwise).isEmpty();
+  }
+
+  @Test
+  void aServerThatIsGoneIsSaidNotToListen() throws Exception {
+    try (var deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        var way = new LoopbackUdp((InetSocketAddress) deaf.getLocalSocketAddress(), 1, udp)) {
+      deaf.connect(server.address()); // keeps the port, and refuses all others
+
+      assertThatThrownBy(() -> way.exchange(query(1), LONG))
+          .hasMessageEndingWith("does not listen");
+    }
   }
 
   @Test
