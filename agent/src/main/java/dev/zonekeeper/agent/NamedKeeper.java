@@ -2,6 +2,7 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.agent.named.Busy;
 import dev.zonekeeper.agent.named.ExitReason;
 import dev.zonekeeper.agent.named.Hang;
 import dev.zonekeeper.agent.named.LoadErrors;
@@ -131,6 +132,9 @@ final class NamedKeeper {
    */
   void watch(BooleanSupplier fetchesNothing) throws InterruptedException {
     ClockWatch clock = new ClockWatch(server.rndc()::reconfig);
+    Busy busy =
+        new Busy(
+            server::isReconfiguring, server.unanswered(), this::processorTime, System::nanoTime);
     while (!Thread.interrupted()) {
       Thread.sleep(PROBE_EVERY);
       if (!server.isRunning() || server.isStarting() || stopping) {
@@ -142,12 +146,9 @@ final class NamedKeeper {
         server.kill();
         continue;
       }
-      // Thousands of keys take it seconds to read, and would take the next leader's as long.
-      Optional<Duration> reading =
-          server.isReconfiguring() ? Optional.of(processorTime()) : Optional.empty();
-      switch (probe.probe(anyZone(), PROBE_LIMIT)) {
-        case NamedHealth.Alive alive -> setHealthy(true);
-        case NamedHealth.Silent _ when reading.filter(this::hasWorkedSince).isPresent() -> {}
+      switch (busy.look(() -> probe.probe(anyZone(), PROBE_LIMIT))) {
+        case NamedHealth.Alive _ -> setHealthy(true);
+        case NamedHealth.AtWork _ -> {}
         case NamedHealth.Silent silent -> {
           LOG.warn("named does not answer: {}", silent.why());
           setHealthy(false);
@@ -397,12 +398,8 @@ final class NamedKeeper {
         && !stopping;
   }
 
-  private boolean hasWorkedSince(Duration before) {
-    return processorTime().compareTo(before) > 0;
-  }
-
   private boolean hasWorkedLongSince(Duration before) {
-    return hasWorkedSince(before.plus(LONG_WORK));
+    return processorTime().minus(before).compareTo(LONG_WORK) > 0;
   }
 
   private Duration processorTime() {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  */
 public final class Hang {
   /** So much processor time within one look, and a named is at work. */
-  private static final Duration WORK = Duration.ofMillis(100);
+  static final Duration WORK = Duration.ofMillis(100);
 
   /** Takes a second or more. */
   @FunctionalInterface

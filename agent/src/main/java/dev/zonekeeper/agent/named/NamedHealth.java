@@ -45,6 +45,9 @@ public final class NamedHealth implements AutoCloseable {
   /** named answered. */
   public record Alive(Duration took) implements Health {}
 
+  /** named did not answer in time, for a good reason; only {@link Busy} can tell. */
+  public record AtWork() implements Health {}
+
   /**
    * named did not answer.
    *

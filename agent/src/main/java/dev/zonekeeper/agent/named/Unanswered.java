@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.named;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Updates that named was sent and has not answered, whether anybody still waits for them or not. It
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Unanswered {
   private volatile AtomicInteger ofThisNamed = new AtomicInteger();
+  private final AtomicLong answered = new AtomicLong();
 
   Unanswered() {}
 
@@ -22,6 +24,7 @@ public final class Unanswered {
       try {
         byte[] answer = way.exchange(update, timeout);
         count.decrementAndGet();
+        answered.incrementAndGet();
         return answer;
       } catch (NotSentException e) {
         count.decrementAndGet();
@@ -33,6 +36,11 @@ public final class Unanswered {
   /** Whether there is one. */
   public boolean any() {
     return ofThisNamed.get() > 0;
+  }
+
+  /** How many were answered so far. */
+  long answered() {
+    return answered.get();
   }
 
   /** That named has ended. */
