@@ -205,6 +205,23 @@ class BindyTest {
     member.awaitAnswer("inline.all.example", "A", "192.0.2.9");
   }
 
+  @ParameterizedTest
+  @CsvSource({"client, false", "server, true"})
+  void a_zone_that_somebody_has_applied_as_theirs_outlasts_that_of_bindy(
+      String name, boolean onServer, @TempDir Path folder) throws IOException {
+    String spec = "zoneName: %s.example, clusterRef: later".formatted(name);
+    String ours = OperatorOnApi.manifest("DNSZone", name, spec);
+    operator.apply(ours.replace("zonekeeper.dev/v1alpha1", THEIRS));
+    awaitOurs("DNSZone", name, "/spec/clusterRef", "later");
+    Files.writeString(folder.resolve("zone.yaml"), ours);
+
+    operator.kubectl(folder, "apply", "--server-side=" + onServer, "--filename=zone.yaml");
+    operator.deleteIn("bindy", THEIRS, "DNSZone", name);
+
+    awaitOurs("DNSZone", name, "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
+    assertThat(operator.get("DNSZone", name).path("metadata").has("deletionTimestamp")).isFalse();
+  }
+
   @Test
   @Order(Integer.MAX_VALUE)
   void who_takes_the_definitions_away_keeps_the_records() {

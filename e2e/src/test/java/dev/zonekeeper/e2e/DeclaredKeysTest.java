@@ -131,6 +131,24 @@ class DeclaredKeysTest {
 
   /** named would refuse them as they are, and take no new right in the zone from then on. */
   @Test
+  void nor_does_a_zone_of_another_cluster_at_the_top_of_the_grants(@TempDir Path folder)
+      throws IOException {
+    UpdateKey key = key("two", "grants: [{zoneRef: example}]");
+    try (BareServer server = new BareServer(folder, "office.example")) {
+      operator.serverElsewhere(server);
+      operator.apply(
+          manifest("DNSZone", "office", "zoneName: office.example, clusterRef: elsewhere"));
+      operator.awaitReason("DNSZone", "office", "Served");
+
+      operator.apply(
+          manifest("UpdateKey", "two", "grants: [{zoneRef: office}, {zoneRef: example}]"));
+
+      operator.awaitReason("UpdateKey", "two", "Invalid");
+      awaitAdding(key, "two", DONE);
+    }
+  }
+
+  @Test
   void names_with_a_slash_and_types_by_number_are_rights_like_others() {
     UpdateKey key =
         key("odd", "grants: [{zoneRef: example, subdomains: [0/25], types: [TYPE16, HTTPS]}]");

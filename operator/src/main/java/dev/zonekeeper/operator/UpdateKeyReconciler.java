@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
@@ -121,14 +122,15 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
 
   /**
    * Rights that cannot be given are left out: whoever had them may not have them any more. But a
-   * misspelt name or type takes none away.
+   * misspelt name or type takes none away, nor does a zone of another cluster, wherever in the
+   * list.
    */
   private Purpose purpose(UpdateKey key) throws NotReady, IOException, ConfigException {
     Optional<Place> place = Optional.empty();
     List<Name> zones = new ArrayList<>();
     List<ClusterFile.Grant> grants = new ArrayList<>();
     Optional<NotReady> missing = Optional.empty();
-    for (UpdateKeySpec.Grant grant : key.getSpec().grants()) {
+    for (UpdateKeySpec.Grant grant : thoseAtItsClusterFirst(key)) {
       try {
         DnsZone zone = zone(key.getMetadata().getNamespace(), grant.zoneRef());
         Name name = ZoneClaims.name(zone);
@@ -173,6 +175,13 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         zones.stream().distinct().toList(),
         grants.stream().distinct().toList(),
         missing);
+  }
+
+  private List<UpdateKeySpec.Grant> thoseAtItsClusterFirst(UpdateKey key) {
+    var areThere =
+        key.getSpec().grants().stream()
+            .collect(Collectors.partitioningBy(grant -> isAtCluster(key, grant)));
+    return Stream.concat(areThere.get(true).stream(), areThere.get(false).stream()).toList();
   }
 
   /** What the key may do in a zone now. */
@@ -237,6 +246,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     Optional<Place> was = placeWas(key);
     if (was.isPresent() && !was.get().equals(purpose.place)) {
       takeAway(key, was.get());
+      tellRevoked(key, key.getStatus().keyName());
     }
     if (clusters.isExternal(purpose.place)) {
       throw new NotReady(

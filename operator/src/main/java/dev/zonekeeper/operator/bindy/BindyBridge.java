@@ -359,9 +359,7 @@ public final class BindyBridge implements AutoCloseable {
         client.getKubernetesSerialization().unmarshal(text, GenericKubernetesResource.class);
     try {
       GenericKubernetesResource there = client.resource(resource).get();
-      if (there != null
-          && (there.getMetadata().getLabels() == null
-              || !there.getMetadata().getLabels().containsKey(Translation.FROM))) {
+      if (there != null && !Adoption.hasLabel(there)) {
         tell(
             made,
             cannot,
@@ -417,10 +415,14 @@ public final class BindyBridge implements AutoCloseable {
     }
     for (GenericKubernetesResource one : others) {
       applied.remove(key(one));
-      if (definitions.equals(annotation(one, DEFINITIONS))) {
-        var _ = client.resource(one).delete();
+      GenericKubernetesResource now = client.resource(one).get(); // it may be somebody's just now
+      if (now == null || !Adoption.hasLabel(now)) {
+        continue;
+      }
+      if (definitions.equals(annotation(now, DEFINITIONS)) && !Adoption.isDeclared(now)) {
+        var _ = client.resource(now).delete();
       } else {
-        leave(one);
+        leave(now);
       }
     }
   }
@@ -456,7 +458,7 @@ public final class BindyBridge implements AutoCloseable {
   }
 
   private void leave(GenericKubernetesResource one) {
-    LOG.info("the definitions of Bindy that {} came from are gone; it stays as it is", key(one));
+    LOG.info("what {} came from is gone; it stays as it is", key(one));
     applied.remove(key(one));
     var _ =
         client

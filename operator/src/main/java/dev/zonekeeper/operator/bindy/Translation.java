@@ -27,6 +27,10 @@ record Translation(List<Made> made, Map<String, String> cannot) {
   /** Label of ours: they come from here, and go when nothing asks for them any more. */
   static final String FROM = "zonekeeper.dev/from";
 
+  /** Labels that are not copied: their tools delete what has them and is in none of their files. */
+  private static final List<String> OF_PRUNERS =
+      List.of("applyset.kubernetes.io/", "kapp.k14s.io/");
+
   /** The kind that records become which stand in their zone. */
   static final String INLINE = "DNSRecordSet";
 
@@ -129,7 +133,11 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       metadata.put("namespace", namespace);
     }
     ObjectNode all = metadata.putObject("labels");
-    labels.forEach(all::put);
+    labels.forEach((label, value) -> {
+      if (OF_PRUNERS.stream().noneMatch(label::startsWith)) {
+        all.put(label, value);
+      }
+    });
     all.put(FROM, "bindy");
     return manifest;
   }

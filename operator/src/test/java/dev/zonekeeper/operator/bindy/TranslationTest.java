@@ -58,6 +58,19 @@ class TranslationTest {
   }
 
   @Test
+  void labels_by_which_tools_prune_are_not_copied() {
+    add(
+        "DNSZone",
+        "z",
+        "team: a, applyset.kubernetes.io/part-of: set, kapp.k14s.io/app: one",
+        "clusterRef: dns");
+
+    assertThat(translated().made().getFirst().manifest().at("/metadata/labels").fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("team", Translation.FROM);
+  }
+
+  @Test
   void an_instance_of_three_is_a_cluster_of_three_primaries() {
     add("Bind9Instance", "dns", "", "replicas: 3");
     assertThat(names()).containsExactly("Bind9Cluster dns");
