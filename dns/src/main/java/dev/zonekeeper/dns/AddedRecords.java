@@ -12,7 +12,10 @@ public final class AddedRecords {
   private static final int MOST_ASTERISKS = 2;
 
   /** An address in ip6.arpa has 34. */
-  private static final int MOST_LABELS = 39;
+  static final int MOST_LABELS = 39;
+
+  /** In the servers of a HIP record: named goes through them whenever it compares two. */
+  private static final int MOST_LABELS_OF_SERVERS = 64;
 
   /**
    * How many octets of data the types with lists may have: their text is up to 75 times as long.
@@ -79,6 +82,12 @@ public final class AddedRecords {
         return Optional.of(
             "it has a %s record of more than %d octets, and others would wait"
                 .formatted(Type.string(record.type()), most));
+      }
+      if (which.test(record)
+          && NamesInData.labelsInList(message, record) > MOST_LABELS_OF_SERVERS) {
+        return Optional.of(
+            "it has a HIP record with more than %d labels in its servers, and others would wait"
+                .formatted(MOST_LABELS_OF_SERVERS));
       }
     }
     return Optional.empty();

@@ -15,12 +15,14 @@ public final class ClientUpdate {
   private final UpdateContent content;
   private final Authentication.Genuine sender;
   private final int mostChanged;
+  private final int lookups;
 
   private ClientUpdate(byte[] message, UpdateContent content, Authentication.Genuine sender) {
     this.message = message;
     this.content = content;
     this.sender = sender;
     this.mostChanged = UpdateExtent.most(message);
+    this.lookups = Lookups.of(message);
   }
 
   /**
@@ -99,6 +101,11 @@ public final class ClientUpdate {
   /** How many records of the zone it changes at most: see {@link UpdateExtent}. */
   public int mostChanged() {
     return mostChanged;
+  }
+
+  /** How many names {@code named} looks up for it, whatever comes of it: see {@link Lookups}. */
+  public int lookups() {
+    return lookups;
   }
 
   /** How much it adds to a message with others, in octets. */

@@ -65,7 +65,12 @@ public final class EmptiedNames {
    * each other label may go with it; and it takes longer to pass one the more labels it has.
    */
   static int weight(Name name) {
-    int depth = Math.ceilDiv(name.labels(), LABELS_OF_ONE);
-    return (1 + Labels.asterisks(name.toWire())) * depth * depth;
+    return (1 + Labels.asterisks(name.toWireCanonical())) * weightOfDepth(name.labels());
+  }
+
+  /** By its labels alone, with that of the root. */
+  static int weightOfDepth(int labels) {
+    int depth = Math.ceilDiv(labels, LABELS_OF_ONE);
+    return depth * depth;
   }
 }

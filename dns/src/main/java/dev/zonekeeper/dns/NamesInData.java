@@ -47,17 +47,29 @@ final class NamesInData {
    * 5.6 forbids. No other type has any number of names: 800 octets would make a record of 64 KiB.
    */
   static boolean hasCompressedList(byte[] message, RecordCursor record) {
-    if (record.type() != Type.HIP) {
-      return false;
-    }
-    int keyLength = octet(message, record, 2) << 8 | octet(message, record, 3);
-    int servers = record.dataAt() + 4 + octet(message, record, 0) + keyLength;
-    for (int at = servers; at < record.end(); at += 1 + Wire.u8(message, at)) {
+    for (int at = listAt(message, record); at < record.end(); at += 1 + Wire.u8(message, at)) {
       if (Wire.u8(message, at) > 63) {
         return true;
       }
     }
     return false;
+  }
+
+  /** How many labels the rendezvous servers have, with those of the root; 0 for other types. */
+  static int labelsInList(byte[] message, RecordCursor record) {
+    int labels = 0;
+    for (int at = listAt(message, record); at < record.end(); at += 1 + Wire.u8(message, at)) {
+      labels++;
+    }
+    return labels;
+  }
+
+  private static int listAt(byte[] message, RecordCursor record) {
+    if (record.type() != Type.HIP) {
+      return record.end();
+    }
+    int keyLength = octet(message, record, 2) << 8 | octet(message, record, 3);
+    return record.dataAt() + 4 + octet(message, record, 0) + keyLength;
   }
 
   private static Names names(byte[] message, RecordCursor record) {

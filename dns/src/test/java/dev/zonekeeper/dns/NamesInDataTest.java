@@ -66,6 +66,14 @@ class NamesInDataTest {
         .isInstanceOf(Peek.Malformed.class);
   }
 
+  @Test
+  void the_servers_of_a_hip_record_have_few_labels() {
+    String servers = "010200010101" + "016100".repeat(32);
+
+    assertThat(AddedRecords.tooLongAList(adding(Type.HIP, servers, 1))).isEmpty();
+    assertThat(AddedRecords.tooLongAList(adding(Type.HIP, servers + "00", 1))).isPresent();
+  }
+
   private static byte[] adding(int type, String hex, int times) {
     byte[] data = HexFormat.of().parseHex(hex);
     ByteSink update = new ByteSink(512).u16(1).u16(Opcode.UPDATE << 11);

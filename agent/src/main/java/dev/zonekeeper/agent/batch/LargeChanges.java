@@ -112,9 +112,10 @@ final class LargeChanges {
     return Math.min(updates.stream().mapToInt(LargeChanges::work).sum(), MOST);
   }
 
-  /** All of it may be one record. */
+  /** All of it may be one record, or prerequisites. */
   private static int work(ClientUpdate update) {
-    return update.mostChanged() + UpdateExtent.moreFor(update.message().length);
+    return Math.max(update.mostChanged(), update.lookups())
+        + UpdateExtent.moreFor(update.message().length);
   }
 
   /** Whose the record is that has this number among all that the updates may change. */

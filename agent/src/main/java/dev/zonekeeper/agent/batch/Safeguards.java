@@ -120,7 +120,8 @@ final class Safeguards {
       throw new NotSentException("named may yet apply an earlier update of one of its names");
     }
     boolean mayBeTooLarge =
-        update.mostChanged() > LargeChanges.MOST || zones.hasLongRecords(update.zone());
+        Math.max(update.mostChanged(), update.lookups()) > LargeChanges.MOST
+            || zones.hasLongRecords(update.zone());
     boolean mayHaveTooManyTypes = TypesAtNames.mayBeTooMany(update.message());
     DsAtNameServer ds = dsAddedBy(List.of(update));
     ExtendedError why;

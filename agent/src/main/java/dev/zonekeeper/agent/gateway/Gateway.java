@@ -6,6 +6,7 @@ import dev.zonekeeper.agent.log.FailureLog;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.Lookups;
 import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.PointerChains;
 import dev.zonekeeper.dns.Replies;
@@ -254,7 +255,9 @@ public final class Gateway {
       return;
     }
     Optional<String> tooSlow =
-        AddedRecords.tooManyLabels(message).or(() -> AddedRecords.tooLongAList(message));
+        AddedRecords.tooManyLabels(message)
+            .or(() -> AddedRecords.tooLongAList(message))
+            .or(() -> Lookups.tooManyOfDeepNames(message));
     if (tooSlow.isPresent()) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());
       return;

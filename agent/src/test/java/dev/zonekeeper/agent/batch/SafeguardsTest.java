@@ -179,6 +179,34 @@ class SafeguardsTest {
     assertThat(zone.questions() + zone.transfers()).isZero();
   }
 
+  @Test
+  void prerequisites_take_places_at_named() throws Exception {
+    assertThat(LargeChanges.work(List.of(Updates.read(Updates.signed(asking(100))))))
+        .isGreaterThan(LargeChanges.LITTLE);
+  }
+
+  @Test
+  void a_key_without_rights_does_not_have_named_look_up_much() throws Exception {
+    Safeguards forNobody =
+        new Safeguards(
+            zone,
+            doubts,
+            (_, _) -> false,
+            new Replies(() -> Updates.RING, Clock.systemUTC()),
+            _ -> {});
+
+    assertThat(forNobody.refusal(Updates.read(Updates.signed(asking(400))))).isEmpty();
+    assertThat(forNobody.refusal(Updates.read(Updates.signed(asking(500))))).isPresent();
+    assertThat(isRefused(asking(500))).isFalse();
+  }
+
+  /** About a name as deep as an address in ip6.arpa. */
+  private static Update asking(int times) {
+    Update update = new Update(NamedFixture.ZONE);
+    Collections.nCopies(times, Updates.name("a" + ".a".repeat(31))).forEach(update::absent);
+    return update;
+  }
+
   private static Update adding(int names) {
     Update update = new Update(NamedFixture.ZONE);
     for (int i = 0; i < names; i++) {
