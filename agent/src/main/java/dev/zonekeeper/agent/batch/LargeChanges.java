@@ -39,6 +39,9 @@ final class LargeChanges {
   /** To change so many takes named hardly longer than to change one, as a rule. */
   static final int LITTLE = 500;
 
+  /** Any message can have named sort an RRset, and costs it two waits for the disk. */
+  private static final int LEAST = 2 * UpdateExtent.MOST_OF_A_TYPE;
+
   private final ZoneLooks looks;
 
   LargeChanges(ZoneLooks looks) {
@@ -107,9 +110,9 @@ final class LargeChanges {
     return records <= MOST;
   }
 
-  /** How many records those may change that were let through as one, up to {@link #MOST}. */
+  /** How many records those count as that were let through as one, up to {@link #MOST}. */
   static int work(List<ClientUpdate> updates) {
-    return Math.min(updates.stream().mapToInt(LargeChanges::work).sum(), MOST);
+    return Math.clamp(updates.stream().mapToInt(LargeChanges::work).sum(), LEAST, MOST);
   }
 
   /** All of it may be one record, or prerequisites. */
