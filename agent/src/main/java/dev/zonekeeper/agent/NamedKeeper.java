@@ -148,7 +148,7 @@ final class NamedKeeper {
       }
       switch (busy.look(() -> probe.probe(anyZone(), PROBE_LIMIT))) {
         case NamedHealth.Alive _ -> setHealthy(true);
-        case NamedHealth.AtWork _ -> {}
+        case NamedHealth.AtWork _ -> LOG.info("named is too busy to answer within a second");
         case NamedHealth.Silent silent -> {
           LOG.warn("named does not answer: {}", silent.why());
           setHealthy(false);
