@@ -146,6 +146,10 @@ final class NamedKeeper {
         server.kill();
         continue;
       }
+      server
+          .unanswered()
+          .nextGivenUp()
+          .ifPresent(zone -> Thread.startVirtualThread(() -> killIfStuck(zone, ZONES_LIMIT)));
       switch (busy.look(() -> probe.probe(anyZone(), PROBE_LIMIT))) {
         case NamedHealth.Alive _ -> setHealthy(true);
         case NamedHealth.AtWork _ -> LOG.info("named is too busy to answer within a second");
@@ -155,6 +159,22 @@ final class NamedKeeper {
           killLater();
         }
       }
+    }
+  }
+
+  /**
+   * One thread of named does all updates of a zone, and the others answer the probes if it hangs.
+   * That a client's update got no answer does not prove it: so it is asked with one of our own.
+   */
+  void killIfStuck(Name zone, Duration within) {
+    var asked = server.pid();
+    if (server.ignoresUpdates(zone, within)
+        && server.pid().equals(asked)
+        && role == ZoneRole.PRIMARY
+        && !turn.isLocked() // it loads zones, and has its time for that
+        && !stopping) {
+      LOG.warn("killing named, which answers no update of zone {}", zone);
+      server.kill();
     }
   }
 

@@ -4,6 +4,7 @@ import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.NameServer;
@@ -11,11 +12,13 @@ import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedHealth;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.Serving;
+import dev.zonekeeper.agent.named.ZoneRole;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -24,9 +27,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
 
 /** With a real named. */
 class NamedKeeperTest implements NamedKeeper.Listener {
+  private static final Duration MOMENT = Duration.ofMillis(200);
+
   private final CountDownLatch restarted = new CountDownLatch(1);
 
   @TempDir Path folder;
@@ -84,6 +90,22 @@ class NamedKeeperTest implements NamedKeeper.Listener {
 
     assertThat(probe.probe(ZONE, LIMIT)).isInstanceOf(NamedHealth.Alive.class);
     assertThat(server.pid()).hasValue(first);
+  }
+
+  @Test
+  void aPrimaryIsReplacedIfItSaysNothingToAnUpdateOfOurOwn() throws Exception {
+    keeper.become(ZoneRole.PRIMARY);
+    long first = server.pid().orElseThrow();
+    keeper.killIfStuck(ZONE, LIMIT);
+    keeper.killIfStuck(Name.fromString("not.served."), LIMIT);
+    assertThat(probe.probe(ZONE, LIMIT)).isInstanceOf(NamedHealth.Alive.class);
+    assertThat(server.pid()).hasValue(first);
+
+    assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + first).start().waitFor()).isZero();
+    await().atMost(LIMIT).until(() -> server.ignoresUpdates(ZONE, MOMENT));
+    keeper.killIfStuck(ZONE, MOMENT);
+
+    assertThat(restarted.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Override

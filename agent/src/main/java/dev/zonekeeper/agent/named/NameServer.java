@@ -393,6 +393,11 @@ public final class NameServer implements AutoCloseable {
     exitListeners.add(listener);
   }
 
+  /** Whether named leaves an empty update of the zone without any answer for so long. */
+  public boolean ignoresUpdates(Name zone, Duration within) {
+    return readiness.ignoresUpdates(zone, within);
+  }
+
   /**
    * Waits until named is ready for the zones: it serves each, and as a primary it takes updates. To
    * be called after {@link #apply} for this role has returned: from then on all zones have the new

@@ -133,6 +133,16 @@ final class Readiness {
     }
   }
 
+  /** Whether it says nothing at all to that update. */
+  boolean ignoresUpdates(Name zone, Duration within) {
+    try {
+      boolean _ = takesUpdates(zone, within);
+      return false;
+    } catch (IOException e) {
+      return e instanceof SocketTimeoutException;
+    }
+  }
+
   private static Message query(int id, Name name, int type, int dclass) {
     Message message = new Message(id);
     message.addRecord(Record.newRecord(name, type, dclass), Section.QUESTION);

@@ -1,9 +1,15 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.xbill.DNS.Name;
 
 /**
  * Updates that named was sent and has not answered, whether anybody still waits for them or not. It
@@ -13,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Unanswered {
   private volatile AtomicInteger ofThisNamed = new AtomicInteger();
   private final AtomicLong answered = new AtomicLong();
+  private final Set<Name> givenUp = ConcurrentHashMap.newKeySet();
 
   Unanswered() {}
 
@@ -29,6 +36,11 @@ public final class Unanswered {
       } catch (NotSentException e) {
         count.decrementAndGet();
         throw e;
+      } catch (OutcomeUnknownException e) {
+        if (Peek.of(update) instanceof Peek.Readable seen) {
+          givenUp.add(seen.name());
+        }
+        throw e;
       }
     };
   }
@@ -36,6 +48,11 @@ public final class Unanswered {
   /** Whether there is one. */
   public boolean any() {
     return ofThisNamed.get() > 0;
+  }
+
+  /** A zone of which one was given up, if there is any; each is told once. */
+  public Optional<Name> nextGivenUp() {
+    return givenUp.stream().findAny().filter(givenUp::remove);
   }
 
   /** How many were answered so far. */
@@ -46,5 +63,6 @@ public final class Unanswered {
   /** That named has ended. */
   void forget() {
     ofThisNamed = new AtomicInteger();
+    givenUp.clear();
   }
 }

@@ -9,6 +9,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Update;
 
 class UnansweredTest {
   private final Unanswered unanswered = new Unanswered();
@@ -45,11 +46,24 @@ class UnansweredTest {
     assertThat(unanswered.any()).isFalse();
   }
 
+  @Test
+  void theZoneOfOneThatWasGivenUpIsToldOnce() throws Exception {
+    send((update, _) -> update);
+    assertThat(unanswered.nextGivenUp()).isEmpty();
+
+    fails((_, _) -> {
+      throw new OutcomeUnknownException("no answer in time");
+    });
+
+    assertThat(unanswered.nextGivenUp()).contains(NamedFixture.ZONE);
+    assertThat(unanswered.nextGivenUp()).isEmpty();
+  }
+
   private void fails(Exchanger way) {
     assertThatThrownBy(() -> send(way)).isInstanceOf(IOException.class);
   }
 
   private void send(Exchanger way) throws Exception {
-    byte[] _ = unanswered.counting(way).exchange(new byte[12], LIMIT);
+    byte[] _ = unanswered.counting(way).exchange(new Update(NamedFixture.ZONE).toWire(), LIMIT);
   }
 }
