@@ -216,6 +216,7 @@ ro:
 networkPolicy:
   enabled: true
   # Lists of NetworkPolicyPeer. Primaries' and secondaries' DNS port; empty: from anywhere.
+  # If resources of the operator name this release, its pods, and those of each Bind9Instance, must be in rw.
   rw: []
   ro: []
   # Who may reach the HTTP port beside members and the node's kubelet. Prometheus must be let in here.

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BindyTest {
+  private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final String THEIRS = "bindy.firestoned.io/v1beta1";
 
   /** Two of what Bindy's own definitions refuse: a zone without an SOA record, a dot too few. */
@@ -205,13 +206,37 @@ class BindyTest {
     member.awaitAnswer("inline.all.example", "A", "192.0.2.9");
   }
 
+  @Test
+  void a_cluster_of_instances_stays_for_as_long_as_a_zone_is_on_it() {
+    String instance =
+        OperatorOnApi.manifest("Bind9Instance", "ns-a", "replicas: 1").replace(OURS, THEIRS);
+    String zone =
+        OperatorOnApi.manifest("DNSZone", "staying", "zoneName: staying.example, clusterRef: ns-a")
+            .replace(OURS, THEIRS);
+    String later =
+        OperatorOnApi.manifest("CNAMERecord", "later", "name: later, target: host.example.")
+            .replace(OURS, THEIRS);
+    operator.apply(instance, zone, later);
+    awaitOurs("Bind9Cluster", "ns-a", "/spec/primary/replicas", "1");
+    awaitOurs("DNSZone", "staying", "/spec/clusterRef", "ns-a");
+    awaitOurs("CNAMERecord", "later", "/spec/name", "later");
+
+    operator.removeIn("bindy", instance);
+    operator.removeIn("bindy", later);
+
+    operator.awaitGone("CNAMERecord", "later"); // so the operator has had a look
+    assertThat(operator.get("Bind9Cluster", "ns-a").at("/spec/primary/replicas").asInt()).isOne();
+    operator.removeIn("bindy", zone);
+    operator.awaitGone("Bind9Cluster", "ns-a");
+  }
+
   @ParameterizedTest
   @CsvSource({"client, false", "server, true"})
   void a_zone_that_somebody_has_applied_as_theirs_outlasts_that_of_bindy(
       String name, boolean onServer, @TempDir Path folder) throws IOException {
     String spec = "zoneName: %s.example, clusterRef: later".formatted(name);
     String ours = OperatorOnApi.manifest("DNSZone", name, spec);
-    operator.apply(ours.replace("zonekeeper.dev/v1alpha1", THEIRS));
+    operator.apply(ours.replace(OURS, THEIRS));
     awaitOurs("DNSZone", name, "/spec/clusterRef", "later");
     Files.writeString(folder.resolve("zone.yaml"), ours);
 

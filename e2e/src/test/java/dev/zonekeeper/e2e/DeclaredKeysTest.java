@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
+import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.operator.cluster.ClusterWishes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Name;
 
 /** Keys as resources, at a real member, and in the hands of the programs that they are for. */
 @ExtendWith(ApiServer.Extension.class)
@@ -292,6 +295,35 @@ class DeclaredKeysTest {
         .atMost(SOON)
         .until(() -> add(inSecret("later"), "later.example", "next", "TXT").contains(DONE));
     assertThat(Answers.at(member.address(), "kept.later.example", "TXT")).isNotEmpty();
+  }
+
+  @Test
+  void a_tenant_keeps_its_zone_when_the_cluster_gets_one_above_it() throws Exception {
+    operator.applyIn(
+        null, manifest("ClusterBind9Provider", "open", "namespace: keys, clusterRef: demo"));
+    operator.apply(
+        manifest("DNSZone", "shop", "zoneName: shop.corp.example, clusterProviderRef: open"));
+    operator.awaitReason("DNSZone", "shop", "Served");
+    operator.stop(); // else it would know of it half a minute later
+    try (Api asCommand = Api.of(operator.client().getConfiguration(), SOON)) {
+      new ClusterWishes(asCommand, "keys", "demo", List::of, List::of)
+          .ownZone(
+              new ClusterWishes.Wanted(Name.fromString("corp.example."), "by-hand", List.of()));
+    } finally {
+      operator.start();
+    }
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(Answers.at(member.address(), "corp.example", "SOA")).hasSize(1));
+
+    operator.apply(
+        manifest(
+            "DNSZone", "shop", "zoneName: shop.corp.example, clusterProviderRef: open, ttl: 77"),
+        manifest("DNSZone", "late", "zoneName: late.corp.example, clusterProviderRef: open"));
+
+    operator.awaitReason("DNSZone", "late", "ZoneTaken");
+    operator.awaitReason("DNSZone", "shop", "Served");
   }
 
   @Test

@@ -197,6 +197,16 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void nor_by_going_back_to_the_default() {
+    threePrimaries("reverted", "minInSync: 1");
+    leaseOf(3, 1);
+
+    declare("primary: {replicas: 3}");
+
+    awaitMessage("1 are in sync, and with 2 writes would stop");
+  }
+
+  @Test
   void a_lease_that_nobody_renews_promises_no_writes() {
     threePrimaries("forsaken", "");
 

@@ -232,7 +232,9 @@ final class Clusters {
         }
       }
     }
-    if (!isGiven && cluster.ownZones().stream().anyMatch(own -> name.subdomain(own))) {
+    if (!isGiven
+        && owner != Owner.THIS
+        && cluster.ownZones().stream().anyMatch(own -> name.subdomain(own))) {
       throw new NotReady("ZoneTaken", "it lies within a zone that the cluster has for itself");
     }
     Wanted plain = new Wanted(name, id, notify(zone.getSpec()));

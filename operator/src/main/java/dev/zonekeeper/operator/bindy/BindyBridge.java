@@ -359,7 +359,7 @@ public final class BindyBridge implements AutoCloseable {
         client.getKubernetesSerialization().unmarshal(text, GenericKubernetesResource.class);
     try {
       GenericKubernetesResource there = client.resource(resource).get();
-      if (there != null && !Adoption.hasLabel(there)) {
+      if (there != null && !new Foreign(there).labels().containsKey(Translation.FROM)) {
         tell(
             made,
             cannot,
@@ -403,6 +403,7 @@ public final class BindyBridge implements AutoCloseable {
             .filter(one -> !wanted.contains(key(one)))
             .filter(one -> !spared.contains(Objects.toString(one.getMetadata().getNamespace(), "")))
             .filter(one -> one.getKind().equals(Translation.INLINE) || !hasSource(one))
+            .filter(one -> !isOfInstancesAndHasZones(one))
             .toList();
     if (others.isEmpty()) {
       return;
@@ -415,16 +416,24 @@ public final class BindyBridge implements AutoCloseable {
     }
     for (GenericKubernetesResource one : others) {
       applied.remove(key(one));
-      GenericKubernetesResource now = client.resource(one).get(); // it may be somebody's just now
-      if (now == null || !Adoption.hasLabel(now)) {
-        continue;
-      }
-      if (definitions.equals(annotation(now, DEFINITIONS)) && !Adoption.isDeclared(now)) {
-        var _ = client.resource(now).delete();
-      } else {
-        leave(now);
+      Claim claim = Claim.on(one, client);
+      if (claim == Claim.NONE && definitions.equals(annotation(one, DEFINITIONS))) {
+        var _ = client.resource(one).delete();
+      } else if (claim != Claim.TAKEN) {
+        leave(one);
       }
     }
+  }
+
+  /** Who replaces instances has not asked for an end of the zones, and those cannot move. */
+  private boolean isOfInstancesAndHasZones(GenericKubernetesResource cluster) {
+    return cluster.getKind().equals("Bind9Cluster")
+        && annotation(cluster, OF).filter(of -> of.startsWith("Bind9Instance/")).isPresent()
+        && ours.get("DNSZone").getStore().list().stream()
+            .map(Foreign::new)
+            .filter(zone -> zone.namespace().equals(cluster.getMetadata().getNamespace()))
+            .anyMatch(
+                zone -> zone.field("clusterRef").asText().equals(cluster.getMetadata().getName()));
   }
 
   private static Optional<String> annotation(GenericKubernetesResource ours, String name) {

@@ -75,9 +75,7 @@ public record Changes(
   private Optional<String> moreCopies(Lease now) {
     int required = Math.min(plan.minInSync(), now.primaries().size());
     return when(
-        plan.spec().minInSync() != null
-            && required > now.inSync().size()
-            && required > Configuration.minInSync(file),
+        required > now.inSync().size() && required > Configuration.minInSync(file),
         "minInSync: %d are in sync, and with %d writes would stop; it is done when more are. What is to bring them back must be a change of its own"
             .formatted(now.inSync().size(), plan.minInSync()));
   }
