@@ -66,6 +66,9 @@ final class NamedKeeper {
     /** named ended while a full transfer was not safe on the disk, or its files lack something. */
     void dataLost();
 
+    /** named cannot open a journal. It is not killed: its memory may be all that has the zone. */
+    default void cannotOpenAJournal() {}
+
     /** Whether zone files are known to be older than they were. */
     default boolean hasOldFiles() {
       return false;
@@ -183,6 +186,8 @@ final class NamedKeeper {
     if (role == ZoneRole.PRIMARY && line.tellsOfAJournalApart()) {
       LOG.warn("killing named, whose journal may have an update that its zone has not");
       server.kill();
+    } else if (line.tellsOfAJournalNotOpened()) {
+      listener.cannotOpenAJournal();
     }
   }
 

@@ -420,6 +420,13 @@ final class PrimaryMember
   }
 
   @Override
+  public void cannotOpenAJournal() {
+    if (election.standing().role() instanceof Role.Leading) {
+      condition.cannotLead();
+    }
+  }
+
+  @Override
   public void restarted() {
     Optional<Long> own = election.standing().ownEpoch();
     if (own.isPresent()) {

@@ -151,6 +151,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
               }
 
               @Override
+              public void cannotOpenAJournal() {
+                hands.get().ifPresent(PrimaryMember::cannotOpenAJournal);
+              }
+
+              @Override
               public boolean hasOldFiles() {
                 return hands.get().filter(PrimaryMember::hasOldFiles).isPresent();
               }

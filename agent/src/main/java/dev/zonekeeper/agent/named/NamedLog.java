@@ -56,6 +56,11 @@ public final class NamedLog {
       return severity == Severity.ERROR && JOURNAL_APART.matcher(text).matches();
     }
 
+    /** Whether named says that it cannot open a journal, and so takes no update of that zone. */
+    public boolean tellsOfAJournalNotOpened() {
+      return severity == Severity.ERROR && JOURNAL_NOT_OPENED.matcher(text).matches();
+    }
+
     /** Whether a client can cause any number of such lines. */
     boolean isOfAClient() {
       return OF_A_CLIENT.matcher(text).lookingAt();
@@ -92,6 +97,8 @@ public final class NamedLog {
   private static final Pattern JOURNAL_APART =
       Pattern.compile(
           "\\S+\\.jnl: (seek|write|flush|fsync): .*|malformed transaction: \\S+ last serial .*");
+  private static final Pattern JOURNAL_NOT_OPENED =
+      Pattern.compile("\\S+\\.jnl: (journal format not recognized|(create|open): .*)");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
 

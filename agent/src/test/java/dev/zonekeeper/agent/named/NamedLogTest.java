@@ -59,6 +59,19 @@ class NamedLogTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "dyn/a.zone.jnl: journal format not recognized",
+        "dyn/a.zone.jnl: create: file not found",
+        "dyn/a.zone.jnl: open: too many open files"
+      })
+  void soItIsWithAJournalThatItCannotOpen(String text) {
+    assertThat(NamedLog.parse("general: error: " + text).tellsOfAJournalNotOpened()).isTrue();
+    assertThat(NamedLog.parse("update: error: client @0x1 " + text).tellsOfAJournalNotOpened())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "zone t.test/IN: a.t.test/NS: a_b.test: bad name (check-names) ",
         "zone t.test/IN: a_b.t.test/A: bad owner name (check-names)"
       })
