@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -58,6 +59,24 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
     cluster.zonekeeper("switchover", "--to", member).expect(0);
 
     assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
+  }
+
+  @Test
+  void a_leader_whose_journal_is_written_over_leaves_the_zone_to_another() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    write("before");
+    String first = cluster.awaitWhole().leader();
+    InetSocketAddress at = leaderAddress();
+    for (Path journal : journalsOf(first)) {
+      Files.write(journal, new byte[512], StandardOpenOption.WRITE);
+    }
+
+    await().atMost(LocalCluster.HEALING).until(() -> write(at, "after").equals("NOERROR"));
+
+    assertThat(atTheLeader("before")).containsExactly(ADDRESS);
+    cluster.kill(first, What.BOTH, Signal.KILL); // else it would not lead for a minute
+    cluster.start(first);
+    cluster.awaitWhole();
   }
 
   /** One zone must not stop the others, and people must learn of it. */

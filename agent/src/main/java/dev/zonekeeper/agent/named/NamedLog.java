@@ -56,7 +56,10 @@ public final class NamedLog {
       return severity == Severity.ERROR && JOURNAL_APART.matcher(text).matches();
     }
 
-    /** Whether named says that it cannot open a journal, and so takes no update of that zone. */
+    /**
+     * Whether named says that a journal is damaged, its folder gone, or that it may open no more
+     * files.
+     */
     public boolean tellsOfAJournalNotOpened() {
       return severity == Severity.ERROR && JOURNAL_NOT_OPENED.matcher(text).matches();
     }
@@ -98,7 +101,8 @@ public final class NamedLog {
       Pattern.compile(
           "\\S+\\.jnl: (seek|write|flush|fsync): .*|malformed transaction: \\S+ last serial .*");
   private static final Pattern JOURNAL_NOT_OPENED =
-      Pattern.compile("\\S+\\.jnl: (journal format not recognized|(create|open): .*)");
+      Pattern.compile(
+          "\\S+\\.jnl: (journal format not recognized|create: file not found|open: too many open files)");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
 
