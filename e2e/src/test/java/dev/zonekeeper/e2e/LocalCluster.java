@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cli.InThisProcess;
 import dev.zonekeeper.cluster.config.AgentFile;
+import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.cluster.config.MemberSettings;
 import dev.zonekeeper.control.ClusterFolder;
@@ -228,7 +229,17 @@ final class LocalCluster implements AutoCloseable {
         throw new AssertionError("nothing of " + member + " is running");
       }
       for (long pid : LongStream.concat(agent.stream(), named.stream()).toArray()) {
-        dev.zonekeeper.control.Signal.valueOf(signal.name()).send(pid);
+        AtomicFile.Work<Long, IOException> send =
+            () -> {
+              dev.zonekeeper.control.Signal.valueOf(signal.name()).send(pid);
+              return pid;
+            };
+        // Stopped with the lock of the lease, it would stop all:
+        // docs/operations/hanging-process.md.
+        var _ =
+            signal == Signal.STOP
+                ? AtomicFile.locked(new ClusterFolder(dir).leaseFile(), send)
+                : send.run();
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot kill " + member, e);
