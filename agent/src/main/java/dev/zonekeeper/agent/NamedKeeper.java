@@ -121,6 +121,7 @@ final class NamedKeeper {
     server.allowForLoading(() -> timeToLoad(answered));
     server.log().onLine(errors::accept);
     server.log().onLine(this::look);
+    files.quarantineDamaged();
     server.apply(role, serving(plan));
     server.start();
     healthy = true;
@@ -249,6 +250,7 @@ final class NamedKeeper {
       followsSoon &= newRole == ZoneRole.PRIMARY;
       long begun = System.nanoTime();
       errors.forget(plan.names());
+      files.quarantineDamaged();
       server.apply(newRole, serving(plan));
       long told = System.nanoTime();
       Set<Name> missing = newRole == ZoneRole.PRIMARY ? awaitZones(plan.names()) : Set.of();
@@ -463,11 +465,12 @@ final class NamedKeeper {
       }
       long begun = System.nanoTime();
       try {
+        files.quarantineDamaged();
         server.start();
         setHealthy(true);
         listener.restarted();
         return;
-      } catch (NamedFailure e) {
+      } catch (NamedFailure | IOException e) {
         LOG.error("named does not start: {}", e.getMessage());
         wasAtWork = System.nanoTime() - begun > SlowZones.ALLOWANCE.toNanos();
         pause = pause.multipliedBy(2);

@@ -217,7 +217,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                     who -> counters.limits().reached(AtLimit.Limit.REWRITES, () -> who),
                     System::nanoTime),
                 parts.server().standstills(),
-                (key, zone) -> named.plan().hasRights(key, zone),
+                ZonePlan.rightsOf(named::plan),
                 clientKeys::ring,
                 Clock.systemUTC(),
                 batch -> counters.together(batch.size()),

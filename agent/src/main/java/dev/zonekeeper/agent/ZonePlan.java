@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent;
 
+import dev.zonekeeper.agent.batch.Rights;
 import dev.zonekeeper.agent.named.Serving;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.Grant;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 
@@ -23,9 +25,14 @@ import org.xbill.DNS.Name;
  * query log and the options of the cluster file.
  *
  * @param ids of all zones, by name
- * @param writers of each zone the keys that a rule names: asked for each update
+ * @param writers of each zone: asked for each update
  */
-record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Set<Name>> writers) {
+record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> writers) {
+  /** The keys that the rules of a zone name, and how many rules these are. */
+  record Writers(Set<Name> keys, int rules) {
+    static final Writers NONE = new Writers(Set.of(), 0);
+  }
+
   /**
    * Makes it.
    *
@@ -44,8 +51,10 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Set<Name>> wri
         zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZonePlan::writersOf)));
   }
 
-  private static Set<Name> writersOf(ZoneSpec zone) {
-    return zone.grants().stream().map(Grant::key).collect(Collectors.toUnmodifiableSet());
+  private static Writers writersOf(ZoneSpec zone) {
+    return new Writers(
+        zone.grants().stream().map(Grant::key).collect(Collectors.toUnmodifiableSet()),
+        zone.grants().size());
   }
 
   /**
@@ -99,9 +108,19 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Set<Name>> wri
     return ids.keySet();
   }
 
-  /** Whether a rule says that the key may change something in the zone. */
-  boolean hasRights(Name key, Name zone) {
-    return writers.getOrDefault(zone, Set.of()).contains(key);
+  /** Those of the plan that there is when they are asked. */
+  static Rights rightsOf(Supplier<ZonePlan> plan) {
+    return new Rights() {
+      @Override
+      public boolean has(Name key, Name zone) {
+        return plan.get().writers.getOrDefault(zone, Writers.NONE).keys.contains(key);
+      }
+
+      @Override
+      public int rules(Name zone) {
+        return plan.get().writers.getOrDefault(zone, Writers.NONE).rules;
+      }
+    };
   }
 
   /** The ids of those zones whose name is not that of another zone in the other plan. */

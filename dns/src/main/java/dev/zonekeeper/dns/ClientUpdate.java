@@ -16,6 +16,7 @@ public final class ClientUpdate {
   private final Authentication.Genuine sender;
   private final int mostChanged;
   private final int lookups;
+  private final int policyChecks;
 
   private ClientUpdate(byte[] message, UpdateContent content, Authentication.Genuine sender) {
     this.message = message;
@@ -23,6 +24,7 @@ public final class ClientUpdate {
     this.sender = sender;
     this.mostChanged = UpdateExtent.most(message);
     this.lookups = Lookups.of(message);
+    this.policyChecks = UpdateExtent.policyChecks(message);
   }
 
   /**
@@ -106,6 +108,11 @@ public final class ClientUpdate {
   /** How many names {@code named} looks up for it, whatever comes of it: see {@link Lookups}. */
   public int lookups() {
     return lookups;
+  }
+
+  /** How often {@code named} goes through the rules of the zone for it, at most. */
+  public int policyChecks() {
+    return policyChecks;
   }
 
   /** How much it adds to a message with others, in octets. */

@@ -86,6 +86,29 @@ public final class UpdateExtent {
     return (int) ((long) octets * octets / (1024 * 1024));
   }
 
+  /**
+   * How often {@code named} asks the policy at most: for each change, for each type of a name that
+   * is deleted, and for each PTR and SRV record that a deletion may meet.
+   */
+  static int policyChecks(byte[] update) {
+    int checks = 0;
+    RecordCursor change = new RecordCursor(update);
+    while (change.next()) {
+      if (change.section() == RecordCursor.AUTHORITY) {
+        checks += change.dclass() == DClass.ANY ? checksToDelete(change.type()) : 1;
+      }
+    }
+    return checks;
+  }
+
+  private static int checksToDelete(int type) {
+    return switch (type) {
+      case Type.ANY -> TypesAtNames.OF_ALL + 2 * MOST_OF_A_TYPE;
+      case Type.PTR, Type.SRV -> MOST_OF_A_TYPE;
+      default -> 1;
+    };
+  }
+
   /** Tells the type of each record that an update adds. */
   public static void typesAdded(byte[] update, IntConsumer onType) {
     RecordCursor change = new RecordCursor(update);

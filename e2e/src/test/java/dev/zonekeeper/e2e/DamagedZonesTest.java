@@ -252,6 +252,35 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
     assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
   }
 
+  /** named loads such a file without a word, and has another zone at the same serial. */
+  @ParameterizedTest(name = "found at a start: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_member_does_not_lead_with_a_zone_file_that_has_a_wrong_digit(boolean startsAgain)
+      throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    write("kept");
+    String damaged = cluster.awaitWhole().standbys().getFirst();
+    cluster.down(); // named writes the zone
+    cluster.upAgain();
+    if (cluster.awaitWhole().leader().equals(damaged)) {
+      cluster.zonekeeper("switchover").expect(0);
+      cluster.awaitWhole();
+    }
+    Path file = fileOf(damaged);
+    assertThat(file).content().contains(ADDRESS);
+    Files.writeString(file, Files.readString(file).replace(ADDRESS, "192.0.2.3"));
+    if (startsAgain) {
+      cluster.kill(damaged, What.BOTH, Signal.KILL);
+      cluster.start(damaged);
+    }
+
+    lead(damaged);
+
+    await()
+        .atMost(LocalCluster.HEALING)
+        .untilAsserted(() -> assertThat(atTheLeader("kept")).containsExactly(ADDRESS));
+  }
+
   private static boolean haveChanged(Map<Path, byte[]> files) throws IOException {
     boolean changed = false;
     for (Map.Entry<Path, byte[]> file : files.entrySet()) {

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -59,7 +58,7 @@ public final class Batches implements Updates {
   private final Replies replies;
   private final Supplier<KeyRing> keys;
   private final Clock clock;
-  private final BiPredicate<Name, Name> hasRights;
+  private final Rights rights;
   private final PlacesOfKeys withoutRights =
       new PlacesOfKeys(WITHOUT_RIGHTS, "updates of zones in which it has no rights");
   private final Semaphore places = new Semaphore(AT_NAMED, true);
@@ -76,7 +75,6 @@ public final class Batches implements Updates {
    * @param named the way to named
    * @param strangers another, for what nobody has signed with one of the keys
    * @param zones as that named has them
-   * @param hasRights whether a key, the first, may change anything in a zone
    * @param keys those of the clients, as they are when it is asked
    * @param clock to judge and make signatures by
    * @param onJudged told of what named has taken, or refused, as one, for each zone in the order in
@@ -90,7 +88,7 @@ public final class Batches implements Updates {
       Commits commits,
       Rewrites rewrites,
       Standstills standstills,
-      BiPredicate<Name, Name> hasRights,
+      Rights rights,
       Supplier<KeyRing> keys,
       Clock clock,
       Consumer<List<ClientUpdate>> onJudged,
@@ -101,10 +99,9 @@ public final class Batches implements Updates {
     this.standstills = standstills;
     this.replies = new Replies(keys, clock);
     this.strangers = new Strangers(strangers, commits, replies);
-    this.hasRights = hasRights;
+    this.rights = rights;
     this.safeguards =
-        new Safeguards(
-            new FewQuestions(zones, QUESTIONS), this.named, hasRights, replies, onRefused);
+        new Safeguards(new FewQuestions(zones, QUESTIONS), this.named, rights, replies, onRefused);
     this.judge =
         new Judge(
             this::toNamed,
@@ -147,7 +144,7 @@ public final class Batches implements Updates {
 
   private PlacesOfKeys.Place placeFor(ClientUpdate update)
       throws NotSentException, InterruptedException {
-    return hasRights.test(update.key().name(), update.zone())
+    return rights.has(update.key().name(), update.zone())
         ? PlacesOfKeys.Place.NONE
         : withoutRights.take(update);
   }

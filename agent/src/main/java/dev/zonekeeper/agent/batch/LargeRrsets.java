@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiPredicate;
 import org.xbill.DNS.Name;
 
 /**
@@ -48,7 +47,7 @@ final class LargeRrsets {
   }
 
   private final NamedZones zones;
-  private final BiPredicate<Name, Name> hasRights;
+  private final Rights rights;
   private final Map<Writer, Long> taken = new HashMap<>();
 
   /** What each has taken when it was admitted last. */
@@ -57,11 +56,9 @@ final class LargeRrsets {
   private long free;
   private long since;
 
-  /**
-   * @param hasRights whether a key, the first, may change anything in a zone
-   */
-  LargeRrsets(NamedZones zones, BiPredicate<Name, Name> hasRights, long nanos) {
-    this.hasRights = hasRights;
+  /** */
+  LargeRrsets(NamedZones zones, Rights rights, long nanos) {
+    this.rights = rights;
     this.zones = zones;
     begin(nanos);
   }
@@ -97,7 +94,7 @@ final class LargeRrsets {
       throws IOException, InterruptedException {
     List<byte[]> drawn = messages.stream().filter(LargeRrsets::isDrawn).toList();
     Name zone = writer.zone;
-    if (drawn.isEmpty() || !hasRights.test(writer.key, zone)) {
+    if (drawn.isEmpty() || !rights.has(writer.key, zone)) {
       return false;
     }
     RrsetCopies copies = new RrsetCopies(drawn);

@@ -10,7 +10,6 @@ import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -29,6 +28,11 @@ final class Safeguards {
           ExtendedError.PROHIBITED,
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(LargeChanges.MOST));
+
+  private static final ExtendedError TOO_MANY_CHECKS =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "too many changes at once for a zone with so many rules: send it in parts");
 
   private static final ExtendedError TOO_MANY_TYPES =
       new ExtendedError(
@@ -80,30 +84,27 @@ final class Safeguards {
 
   private final NamedZones zones;
   private final ZoneLooks looks;
-  private final BiPredicate<Name, Name> hasRights;
+  private final Rights rights;
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
+  private final PolicyWork policy;
   private final RareTypes rareTypes = new RareTypes();
   private final Doubts doubts;
   private final Replies replies;
   private final Consumer<Name> onRefused;
 
   /**
-   * @param hasRights whether a key, the first, may change anything in a zone
    * @param onRefused told of the zone
    */
   Safeguards(
-      NamedZones zones,
-      Doubts doubts,
-      BiPredicate<Name, Name> hasRights,
-      Replies replies,
-      Consumer<Name> onRefused) {
+      NamedZones zones, Doubts doubts, Rights rights, Replies replies, Consumer<Name> onRefused) {
     this.zones = zones;
     this.doubts = doubts;
     this.looks = new ZoneLooks(zones, System::nanoTime);
     this.largeChanges = new LargeChanges(looks);
-    this.largeRrsets = new LargeRrsets(zones, hasRights, System.nanoTime());
-    this.hasRights = hasRights;
+    this.largeRrsets = new LargeRrsets(zones, rights, System.nanoTime());
+    this.policy = new PolicyWork(rights);
+    this.rights = rights;
     this.replies = replies;
     this.onRefused = onRefused;
   }
@@ -129,7 +130,9 @@ final class Safeguards {
       if ((mayBeTooLarge || mayHaveTooManyTypes || ds.isConcerned()) && !hasRights(update)) {
         return refusalWithoutALook(update);
       }
-      if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
+      if (policy.isTooMuch(List.of(update))) {
+        why = TOO_MANY_CHECKS;
+      } else if (mayHaveTooManyTypes && hasTooManyTypes(update, arrived)) {
         why = TOO_MANY_TYPES;
       } else if (givesDsToNameServer(update, ds, arrived)) {
         why = DS_AT_NAME_SERVER;
@@ -176,16 +179,18 @@ final class Safeguards {
       throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
     boolean mayMeetLongRecords = zones.hasLongRecords(first.zone());
-    int work = Math.max(LargeChanges.work(updates), mayMeetLongRecords ? LargeChanges.MOST / 2 : 0);
+    int forRules = policy.of(updates);
+    int least = mayMeetLongRecords ? LargeChanges.MOST / 2 : 0;
+    int work = Math.clamp(LargeChanges.work(updates) + forRules, least, LargeChanges.MOST);
     PlacesOfKeys places = work > LargeChanges.LITTLE ? working : workingLittle;
     var place = places.take(first, hasRights(first) ? work : 0);
-    return message.length > SHORT || mayMeetLongRecords
+    return message.length > SHORT || mayMeetLongRecords || forRules > LargeChanges.LITTLE
         ? () -> doubts.whenOver(message, place::close)
         : place;
   }
 
   private boolean hasRights(ClientUpdate update) {
-    return hasRights.test(update.key().name(), update.zone());
+    return rights.has(update.key().name(), update.zone());
   }
 
   /** named has taken it, or may have. */
@@ -209,6 +214,7 @@ final class Safeguards {
       DsAtNameServer ds = dsAddedBy(updates);
       return updates.stream().noneMatch(doubts::mayUndo)
           && (hasRights(first) || !zones.hasLongRecords(first.zone()))
+          && !policy.isTooMuch(updates)
           && largeChanges.changeFewTogether(updates)
           && (!ds.isConcerned() || hasRights(first))
           && !givesDsToNameServer(first, ds, now)

@@ -30,6 +30,8 @@ import org.xbill.DNS.Name;
  * at most. {@link LongRecords} count more; for their sake 4 MiB of files are written in a second.
  *
  * <p>The zone stands still meanwhile: {@link Standstills}.
+ *
+ * <p>With each look what named has written gets its {@link Checksums}.
  */
 public final class JournalUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
@@ -101,6 +103,7 @@ public final class JournalUpkeep {
   void look() {
     Set<Name> present = zones.get();
     sizeWhenSaved.keySet().retainAll(present);
+    noteChecksums(present);
     spare = Math.min(spare, 0) + MOST_GROWTH;
     for (Name zone : present) {
       if (busy.getAsBoolean()) {
@@ -111,6 +114,21 @@ public final class JournalUpkeep {
       } catch (IOException e) {
         LOG.debug("zone {}: its journal is not shortened now: {}", zone, e.getMessage());
       }
+    }
+  }
+
+  private void noteChecksums(Set<Name> present) {
+    for (Name zone : present) {
+      try {
+        files.checksums().note(files.file(zone));
+      } catch (IOException e) {
+        LOG.debug("zone {}: its files get no checksums now: {}", zone, e.getMessage());
+      }
+    }
+    try {
+      files.checksums().save();
+    } catch (IOException e) {
+      LOG.debug("checksums are not written now: {}", e.getMessage());
     }
   }
 

@@ -45,6 +45,7 @@ public final class NameServer implements AutoCloseable {
   /** Times what loading may take. An agent that gives up at its start ends, and learns nothing. */
   private static final int RECONFIG_PATIENCE = 16;
 
+  private static final Duration PER_PAIR_OF_KEYS = Duration.ofNanos(200);
   private static final Duration SHORT_COMMAND_LIMIT = Duration.ofSeconds(2);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
@@ -69,6 +70,7 @@ public final class NameServer implements AutoCloseable {
   private volatile boolean isStarting;
   private volatile boolean isReconfiguring;
   private volatile Supplier<Duration> timeToLoad = () -> Duration.ZERO;
+  private volatile int keys;
 
   /** The digest of the configuration that named is known to run with. */
   private Optional<String> active = Optional.empty();
@@ -178,6 +180,7 @@ public final class NameServer implements AutoCloseable {
       if (running && active.equals(Optional.of(wanted.digest()))) {
         return;
       }
+      keys = what.keys().size();
       configuration.keepOld();
       configuration.install(wanted);
       installed = Optional.of(wanted);
@@ -204,7 +207,7 @@ public final class NameServer implements AutoCloseable {
   private void reconfigure(ConfigStore.Checked wanted) throws BadConfiguration, IOException {
     isReconfiguring = true;
     try {
-      rndc.reconfig(() -> timeToLoad.get().multipliedBy(RECONFIG_PATIENCE));
+      rndc.reconfig(() -> timeToGetReady().multipliedBy(RECONFIG_PATIENCE));
       if (wanted.logsQueries() != logsQueries) {
         rndc.logQueries(wanted.logsQueries());
         logsQueries = wanted.logsQueries();
@@ -229,6 +232,11 @@ public final class NameServer implements AutoCloseable {
    */
   public void allowForLoading(Supplier<Duration> time) {
     timeToLoad = time;
+  }
+
+  /** Its time for keys grows with the square of their number: 32,000 can take a minute. */
+  private Duration timeToGetReady() {
+    return timeToLoad.get().plus(PER_PAIR_OF_KEYS.multipliedBy((long) keys * keys));
   }
 
   /** {@link #start(Duration)} within 30 s. */
@@ -264,7 +272,7 @@ public final class NameServer implements AutoCloseable {
       }
       unanswered.forget();
       NamedProcess process = launch();
-      startCheck.await(process, within, timeToLoad);
+      startCheck.await(process, within, this::timeToGetReady);
       var _ =
           process
               .exit()

@@ -27,14 +27,19 @@ final class SoaHead {
 
   static OptionalLong serial(Path zoneFile) throws IOException {
     try (InputStream in = Files.newInputStream(zoneFile)) {
-      byte[] head = in.readNBytes(MOSTLY);
-      OptionalLong serial = serial(head);
-      if (serial.isPresent() || head.length < MOSTLY) {
-        return serial;
-      }
-      byte[] more = Arrays.copyOf(head, HEAD);
-      return serial(Arrays.copyOf(more, MOSTLY + in.readNBytes(more, MOSTLY, HEAD - MOSTLY)));
+      return serial(in);
     }
+  }
+
+  /** The same of a file that is open, and stays so. */
+  static OptionalLong serial(InputStream in) throws IOException {
+    byte[] head = in.readNBytes(MOSTLY);
+    OptionalLong serial = serial(head);
+    if (serial.isPresent() || head.length < MOSTLY) {
+      return serial;
+    }
+    byte[] more = Arrays.copyOf(head, HEAD);
+    return serial(Arrays.copyOf(more, MOSTLY + in.readNBytes(more, MOSTLY, HEAD - MOSTLY)));
   }
 
   /** The serial; empty if it is not there, or may go on where this ends. */

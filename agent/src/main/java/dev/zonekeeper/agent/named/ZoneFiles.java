@@ -53,6 +53,7 @@ public final class ZoneFiles {
   private final Clock clock;
   private final Quarantine quarantine;
   private final JournalNotes journals;
+  private final Checksums checksums;
   private final LoadTimes loadTimes = new LoadTimes(this);
   private volatile Map<Name, String> ids = Map.of();
   private volatile ServedZones maybeServed = new ServedZones(Set.of());
@@ -69,6 +70,7 @@ public final class ZoneFiles {
     this.clock = clock;
     this.quarantine = new Quarantine(this.workDir.resolve(QUARANTINE), clock);
     this.journals = new JournalNotes(this.workDir.resolve("journals"));
+    this.checksums = new Checksums(this.workDir.resolve(FOLDER), this.workDir.resolve("checksums"));
   }
 
   /** Where what must go is moved to, {@code quarantine/} of the data folder. */
@@ -88,6 +90,24 @@ public final class ZoneFiles {
    */
   public void noteJournal(Name zone, boolean wasSaved) throws IOException {
     journals.note(journal(zone), wasSaved);
+  }
+
+  Checksums checksums() {
+    return checksums;
+  }
+
+  /**
+   * Quarantines the files of zones that are not what named has written; to be called before it
+   * loads them. To have nothing of a zone is noticed, and mended by a full transfer.
+   *
+   * @throws IOException some are still there
+   */
+  public void quarantineDamaged() throws IOException {
+    for (Path file : checksums.damaged()) {
+      String name = file.getFileName().toString();
+      Path folder = quarantine(file, name, "it, or its journal, is not what named has written");
+      LOG.error("{} or its journal is not what named has written: both go to {}", name, folder);
+    }
   }
 
   /**
@@ -180,6 +200,10 @@ public final class ZoneFiles {
           journals.ended(journal(zone), saved.getAsLong());
         }
       }
+      for (Name zone : zones) {
+        checksums.note(file(zone));
+      }
+      checksums.save();
     } catch (IOException e) {
       LOG.debug("journals stay noted", e);
     }
@@ -276,7 +300,8 @@ public final class ZoneFiles {
     return true;
   }
 
-  private static void copy(Path seedFile, Path file) throws IOException {
+  private void copy(Path seedFile, Path file) throws IOException {
+    checksums.forget(file);
     Files.createDirectories(file.getParent());
     Path temporary = Files.createTempFile(file.getParent(), ".seed.", ".tmp");
     try {
@@ -326,10 +351,14 @@ public final class ZoneFiles {
 
   /** Whether named has written the zone in the style that {@link Standstills} is to prevent. */
   boolean mayHaveAHole(Name zone) throws IOException {
-    byte[] sign = "$ORIGIN .\n".getBytes(StandardCharsets.US_ASCII);
     try (InputStream in = Files.newInputStream(file(zone))) {
-      return Arrays.equals(in.readNBytes(sign.length), sign);
+      return mayHaveAHole(in);
     }
+  }
+
+  static boolean mayHaveAHole(InputStream zoneFile) throws IOException {
+    byte[] sign = "$ORIGIN .\n".getBytes(StandardCharsets.US_ASCII);
+    return Arrays.equals(zoneFile.readNBytes(sign.length), sign);
   }
 
   /** Whether named is writing the file of some zone. */
@@ -351,7 +380,7 @@ public final class ZoneFiles {
    */
   public void renew() throws IOException {
     Map<Path, Long> times = new HashMap<>();
-    try (Stream<Path> all = Files.list(workDir.resolve(FOLDER))) {
+    try (Stream<Path> all = Files.list(Files.createDirectories(workDir.resolve(FOLDER)))) {
       all.forEach(file -> times.put(file, time(file)));
     }
     long now = clock.millis();
@@ -394,6 +423,7 @@ public final class ZoneFiles {
 
   private Path quarantine(Path file, String zone, String reason) throws IOException {
     Path folder = quarantine.take(file, zone, reason);
+    checksums.forget(file);
     force(folder);
     forceMoves();
     return folder;
@@ -483,6 +513,7 @@ public final class ZoneFiles {
     for (String name : others) {
       Path file = workDir.resolve(FOLDER).resolve(name);
       journals.forget(journal(file));
+      checksums.forget(file);
       if (unwritten.contains(name)) {
         quarantine.take(file, Quarantine.Left.COPY);
       } else if (gone.contains(name.replaceFirst("(\\+.*)?" + SUFFIX + "$", ""))) {

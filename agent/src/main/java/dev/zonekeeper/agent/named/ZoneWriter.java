@@ -50,6 +50,7 @@ public final class ZoneWriter {
    * @param atMost for that writing, and again for one that has to be asked for
    */
   public long saveTransferred(Name zone, Duration atMost) throws IOException, InterruptedException {
+    files.checksums().forget(files.file(zone)); // the serial may be the same
     ZoneSerial served = served(zone);
     OptionalLong changedSince = JournalNotes.beginning(files.journal(zone));
     boolean isSafe =

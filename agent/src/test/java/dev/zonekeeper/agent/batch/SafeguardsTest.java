@@ -29,6 +29,7 @@ import org.xbill.DNS.Update;
 class SafeguardsTest {
   private static final int UNUSUAL = 65_001;
 
+  private int rules;
   private final Soa zone = new Soa();
   private final Semaphore answers = new Semaphore(0);
   private final Doubts doubts =
@@ -40,9 +41,46 @@ class SafeguardsTest {
       new Safeguards(
           zone,
           doubts,
-          (_, _) -> true,
+          new Rights() {
+            @Override
+            public boolean has(Name key, Name ofZone) {
+              return true;
+            }
+
+            @Override
+            public int rules(Name ofZone) {
+              return rules;
+            }
+          },
           new Replies(() -> Updates.RING, Clock.systemUTC()),
           _ -> {});
+
+  @Test
+  void the_more_rules_a_zone_has_the_fewer_changes_come_at_once() throws Exception {
+    Update ofPointers = new Update(NamedFixture.ZONE);
+    Collections.nCopies(99, Updates.name("a")).forEach(name -> ofPointers.delete(name, Type.PTR));
+
+    rules = PolicyWork.RULES_PER_RECORD;
+    assertThat(isRefused(ofPointers)).isFalse();
+    assertThat(isRefused(adding(2_000))).isFalse();
+
+    rules = 15_000;
+    assertThat(isRefused(ofPointers)).isTrue();
+    assertThat(isRefused(adding(2_000))).isTrue();
+    assertThat(isRefused(adding(1_000))).isFalse();
+  }
+
+  @Test
+  void and_the_fewer_go_together() throws Exception {
+    List<ClientUpdate> deletions =
+        IntStream.range(0, 5).mapToObj(i -> Updates.read(Updates.deleting("h" + i))).toList();
+    assertThat(safeguards.mayGoTogether(deletions)).isTrue();
+
+    rules = 15_000;
+
+    assertThat(safeguards.mayGoTogether(deletions)).isFalse();
+    assertThat(safeguards.mayGoTogether(deletions.subList(0, 4))).isTrue();
+  }
 
   @Test
   void a_small_zone_is_transferred_instead_as_often_as_it_takes() throws Exception {
