@@ -17,8 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,22 @@ class ClientKeysTest {
     TsigKey alice = written("alice", "alice");
     names("alice", "bob");
     assertThat(keys.all()).containsExactly(alice);
+  }
+
+  @Test
+  void soAreThoseThatComeAfterTheMost() throws Exception {
+    String[] clients =
+        IntStream.rangeClosed(0, ClientKeys.MOST).mapToObj(i -> "k" + i).toArray(String[]::new);
+    String secret = Base64.getEncoder().encodeToString(new byte[32]);
+    for (String client : clients) {
+      Files.writeString(
+          folder.resolve(client),
+          "key %s { algorithm hmac-sha256; secret \"%s\"; };".formatted(client, secret));
+    }
+    names(clients);
+
+    assertThat(keys.all()).hasSize(ClientKeys.MOST);
+    assertThat(keys.all().getLast().name()).hasToString(clients[ClientKeys.MOST - 1] + ".");
   }
 
   @Test

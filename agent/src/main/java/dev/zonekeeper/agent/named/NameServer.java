@@ -234,7 +234,7 @@ public final class NameServer implements AutoCloseable {
     timeToLoad = time;
   }
 
-  /** Its time for keys grows with the square of their number: 32,000 can take a minute. */
+  /** Its time for keys grows with the square of their number: 20,000 can take half a minute. */
   private Duration timeToGetReady() {
     return timeToLoad.get().plus(PER_PAIR_OF_KEYS.multipliedBy((long) keys * keys));
   }

@@ -238,7 +238,9 @@ public final class NamedConf {
         zone-statistics none;
         check-dup-records ignore;
         check-integrity no;
+        check-mx ignore;
         check-spf ignore;
+        check-wildcard no;
         notify-delay 5;
         notify-rate 101;
         startup-notify-rate 101;
