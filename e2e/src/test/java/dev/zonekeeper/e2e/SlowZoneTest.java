@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -26,11 +26,9 @@ final class SlowZoneTest extends WithAZoneOfItsOwn {
     write("kept");
     ClusterStatus whole = cluster.awaitWhole();
     List<String> standbys = whole.standbys();
-    Path file = fileOf(standbys.getFirst());
-    String good = Files.readString(file);
+    String good = Files.readString(fileOf(standbys.getFirst()));
     for (String member : standbys) {
-      Files.writeString(
-          fileOf(member), "$GENERATE 1-2000000000 x A 192.0.2.1\n", StandardOpenOption.APPEND);
+      replaceFile(member, good + "$GENERATE 1-2000000000 x A 192.0.2.1\n");
     }
 
     cluster.kill(whole.leader(), What.BOTH, Signal.KILL);
@@ -44,8 +42,9 @@ final class SlowZoneTest extends WithAZoneOfItsOwn {
                 .equals("NOERROR"));
     awaitWords("cannot serve " + zone + ": named needs too long to load it");
 
-    Files.writeString(file, good);
-    Files.writeString(fileOf(standbys.getLast()), good);
+    for (String member : standbys) {
+      replaceFile(member, good);
+    }
     cluster.start(whole.leader());
     cluster.awaitStatus("all are in sync", s -> s.inSync().size() == 3);
     lead(whole.leader());
@@ -53,5 +52,16 @@ final class SlowZoneTest extends WithAZoneOfItsOwn {
     lead(standbys.getFirst());
     assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
     assertThat(atTheLeader("new")).containsExactly(ADDRESS);
+  }
+
+  /** As if named had written it: one that is changed in its place would fail its checksum. */
+  private void replaceFile(String member, String text) throws IOException {
+    Path file = fileOf(member);
+    Path checksums = cluster.folder(member).resolve("data/checksums");
+    String line = file.getFileName() + " ";
+    await().until(() -> Files.readString(checksums).contains(line));
+    Files.delete(file);
+    await().until(() -> !Files.readString(checksums).contains(line));
+    Files.writeString(file, text);
   }
 }
