@@ -96,6 +96,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final Follow follow;
   private final NamedKeeper named;
   private final PrimaryMember member;
+  private final BetterLeader betterLeader;
   private final Growth growth;
   private final Replies replies;
   private final Gateway gateway;
@@ -231,6 +232,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             gatewaySettings(parts.timing()),
             counters,
             System::nanoTime);
+    this.betterLeader = new BetterLeader(parts, member, named, store);
     parts.files().renew();
     named.start();
     member.begin();
@@ -284,6 +286,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("growth-watch", growth::watch);
     threads.start("wakefulness", wakefulness::watch);
     threads.start("upkeep", member::upkeep);
+    threads.start("better-leader", betterLeader::run);
     threads.start("disk-watch", member::watchDisk);
     threads.start("stocktaking", member.stocktaking()::run);
     threads.start("reach", member.others().reach()::watch);
@@ -380,8 +383,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   @Override
   public Map<String, String> errand(Map<String, String> facts) {
     Facts asked = new Facts(facts);
-    if (!Errands.isOne(facts) || !parts.peers().isOfThisCluster(asked)) {
+    if (!parts.peers().isOfThisCluster(asked)) {
       return Map.of();
+    }
+    if (!Errands.isOne(facts)) {
+      return betterLeader.answer(facts);
     }
     Map<String, String> answer = store.run(facts);
     if (asked.takesWrites() && !ending && member.facts().is("ready")) {

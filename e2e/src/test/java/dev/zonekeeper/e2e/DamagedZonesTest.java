@@ -222,9 +222,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
     }
     cluster.start(mended);
     cluster.awaitStatus("all are in sync", s -> s.inSync().size() == 3);
-    assertThat(cluster.zonekeeper("local status").out())
-        .contains(mended + " can: give it the lead");
-    lead(mended);
+    cluster.awaitStatus("it is given the lead", s -> mended.equals(s.leader()));
     await()
         .atMost(LocalCluster.HEALING)
         .untilAsserted(() -> assertThat(atTheLeader("new")).containsExactly(ADDRESS));

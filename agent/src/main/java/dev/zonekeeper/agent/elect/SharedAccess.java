@@ -121,6 +121,23 @@ public final class SharedAccess implements LeaseStore {
     }
   }
 
+  /**
+   * Asks as an operator would that the leader hand over to a member in sync.
+   *
+   * @return false if that one does not lead, or somebody else was first
+   */
+  public boolean handOver(String leader, MemberId to) throws IOException {
+    Optional<Versioned> now =
+        read()
+            .filter(it -> it.lease().isHeldBy(leader) && it.lease().isInSync(to))
+            .filter(it -> it.lease().handoverTo().isEmpty());
+    return now.isPresent()
+        && compareAndSet(
+                now.map(Versioned::version),
+                now.get().lease().withHandoverTo(Optional.of(to.name())))
+            instanceof Applied;
+  }
+
   private <T> T inTurn(Access<T> access) throws IOException {
     turn.lock();
     try {

@@ -42,6 +42,7 @@ final class TransferPath {
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final LongSupplier nanoTime;
+  private final TransferTurns turns;
 
   /** By the key that signs the query: who reads slowly, or not at all, is in nobody else's way. */
   private final Shares<Optional<Name>> places;
@@ -72,6 +73,7 @@ final class TransferPath {
     this.settings = settings;
     this.counters = counters;
     this.nanoTime = nanoTime;
+    this.turns = new TransferTurns(nanoTime);
     int waiting = Math.min(settings.queue(), MOST_WAITING);
     this.places =
         new Shares<>(
@@ -112,7 +114,9 @@ final class TransferPath {
               if (origin == Origin.MEMBER) {
                 return relay(named, relay);
               }
-              try (var _ = oldVersions.hold(query.name(), key, relay)) {
+              try (var turn = turns.take(key);
+                  var _ = oldVersions.hold(query.name(), key, relay)) {
+                relay.turn = Optional.of(turn);
                 return relay(named, relay);
               }
             } catch (Admission.QueueFullException e) {
@@ -213,6 +217,10 @@ final class TransferPath {
     private final Gate gate;
     private final BooleanSupplier mustEnd;
     private final TransferProgress progress;
+
+    /** Of a client's transfer from this member's named. */
+    private Optional<TransferTurns.Turn> turn = Optional.empty();
+
     private boolean begun;
     private long waited;
     private OptionalLong waitsSince = OptionalLong.empty();
@@ -233,11 +241,23 @@ final class TransferPath {
     @Override
     public boolean test(byte[] part) {
       try {
-        return begun ? pass(part) : begin(part);
+        turn.ifPresent(TransferTurns.Turn::waits);
+        boolean more = begun ? pass(part) : begin(part);
+        if (more && turn.isPresent()) {
+          awaitTurn(turn.get());
+        }
+        return more;
       } catch (IOException | NotCommittedException | InterruptedException e) {
         stopped = e;
         return false;
       }
+    }
+
+    /** named keeps its version of the zone meanwhile, as when the client is slow. */
+    private void awaitTurn(TransferTurns.Turn its) throws InterruptedException {
+      waits(true);
+      its.goesOn();
+      waits(false);
     }
 
     private boolean begin(byte[] part)

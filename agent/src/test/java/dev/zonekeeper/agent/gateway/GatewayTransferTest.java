@@ -239,8 +239,11 @@ class GatewayTransferTest {
     for (int id = 1; id <= 3; id++) {
       greedy.add(scene.tcp(leader));
       greedy.getLast().send(signed(query(id, ZONE, Type.AXFR)));
-      greedy.getLast().receive();
+      if (id <= TransferTurns.OF_A_KEY) { // the last has its place, and waits for its turn
+        greedy.getLast().receive();
+      }
     }
+    await().until(() -> leader.withAPlace("transfer") == 3);
     Client modest = scene.tcp(leader);
     modest.send(signed(query(4, ZONE, Type.AXFR), OTHER_KEY));
     modest.receive();

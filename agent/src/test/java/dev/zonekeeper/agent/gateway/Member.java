@@ -109,6 +109,10 @@ final class Member implements AutoCloseable {
   }
 
   /** How many messages of a kind wait to be handed to named. */
+  double withAPlace(String kind) {
+    return meters.get("zonekeeper_gateway_at_named").tags("kind", kind).gauge().value();
+  }
+
   double queued(String kind) {
     return meters.get("zonekeeper_gateway_queued").tags("kind", kind).gauge().value();
   }

@@ -1,0 +1,102 @@
+package dev.zonekeeper.agent;
+
+import dev.zonekeeper.agent.elect.SharedAccess;
+import dev.zonekeeper.core.MemberId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+
+/**
+ * A leader that has no file of a zone hands the lead to a member that has its last state: that one
+ * may have been away for a moment when this one's turn came. To each once for each zone, so that
+ * the lead does not go round among members that all lack something.
+ */
+final class BetterLeader {
+  private static final Logger LOG = LoggerFactory.getLogger(BetterLeader.class);
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+
+  /** In a question the name of a zone; in the answer the id of that which named serves. */
+  private static final String SERVES = "serves";
+
+  private record Try(MemberId member, Name zone, String id) {}
+
+  private final MemberParts parts;
+  private final PrimaryMember member;
+  private final NamedKeeper named;
+  private final SharedAccess store;
+  private final Set<Try> tried = new HashSet<>();
+
+  BetterLeader(MemberParts parts, PrimaryMember member, NamedKeeper named, SharedAccess store) {
+    this.parts = parts;
+    this.member = member;
+    this.named = named;
+    this.store = store;
+  }
+
+  /** Looks for one until interrupted. */
+  void run() throws InterruptedException {
+    while (!Thread.interrupted()) {
+      Thread.sleep(LOOK_EVERY);
+      for (MemberId other : member.inSync()) {
+        try {
+          handOverIfItCan(other);
+        } catch (IOException e) {
+          LOG.debug("{} does not get the lead now", other, e);
+        }
+      }
+    }
+  }
+
+  private void handOverIfItCan(MemberId other) throws IOException, InterruptedException {
+    List<Try> open = openWith(other);
+    for (Try one : open) {
+      if (serves(one)) {
+        if (store.handOver(parts.name(), other)) {
+          LOG.warn("{} is to lead: it has zone {}, and this member has not", other, one.zone);
+          tried.addAll(open);
+        }
+        return;
+      }
+    }
+  }
+
+  private List<Try> openWith(MemberId other) {
+    return member.lacking().entrySet().stream()
+        .filter(zone -> !other.name().equals(parts.name()))
+        .filter(zone -> zone.getValue().lastHeldBy().contains(other))
+        .filter(zone -> !Files.exists(parts.files().file(zone.getKey())))
+        .map(zone -> new Try(other, zone.getKey(), zone.getValue().id()))
+        .filter(one -> !tried.contains(one))
+        .toList();
+  }
+
+  private boolean serves(Try one) throws IOException, InterruptedException {
+    Map<String, String> question = Map.of(SERVES, one.zone.toString());
+    return one.id.equals(member.others().send(one.member.name(), question).get(SERVES));
+  }
+
+  /** What this member says if a leader asks it so; nothing if it does not have the zone. */
+  Map<String, String> answer(Map<String, String> question) {
+    try {
+      if (question.containsKey(SERVES) && member.facts().is("ready")) {
+        Name zone = Name.fromString(question.get(SERVES));
+        String id = named.plan().ids().get(zone);
+        if (id != null && parts.local().soa(zone).isPresent()) {
+          return Map.of(SERVES, id);
+        }
+      }
+    } catch (IOException e) {
+      LOG.debug("named does not tell", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return Map.of();
+  }
+}

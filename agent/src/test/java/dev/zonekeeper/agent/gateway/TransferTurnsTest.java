@@ -1,0 +1,65 @@
+package dev.zonekeeper.agent.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+
+class TransferTurnsTest {
+  private static final Optional<Name> ALICE = Optional.of(Name.fromConstantString("alice."));
+  private static final Optional<Name> BOB = Optional.of(Name.fromConstantString("bob."));
+
+  private final AtomicLong now = new AtomicLong();
+  private final TransferTurns turns = new TransferTurns(now::get);
+  private TransferTurns.Turn first;
+
+  @BeforeEach
+  void aliceHasAllOfHers() throws InterruptedException {
+    for (int i = 0; i < TransferTurns.OF_A_KEY; i++) {
+      first = turns.take(ALICE);
+    }
+  }
+
+  @Test
+  void one_more_of_a_key_waits_until_one_ends_and_those_of_others_do_not() throws Exception {
+    Future<?> next = waiting(() -> turns.take(ALICE));
+    turns.take(BOB).close();
+    assertThat(next).isNotDone();
+
+    first.close();
+
+    await().until(next::isDone);
+  }
+
+  @Test
+  void who_waits_long_for_its_client_makes_room_and_has_to_wait_for_a_turn_again()
+      throws Exception {
+    first.waits();
+    Future<TransferTurns.Turn> next = waiting(() -> turns.take(ALICE));
+
+    now.addAndGet(TransferTurns.PAUSE.toNanos());
+
+    await().until(next::isDone);
+    Future<?> again =
+        waiting(() -> {
+          first.goesOn();
+          return first;
+        });
+    next.get().close();
+    await().until(again::isDone);
+  }
+
+  private static <T> Future<T> waiting(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread thread = Thread.ofPlatform().daemon().start(task);
+    await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    return task;
+  }
+}
