@@ -28,9 +28,19 @@ import org.xbill.DNS.Name;
  * @param writers of each zone: asked for each update
  */
 record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> writers) {
-  /** The keys that the rules of a zone name, and how many rules these are. */
-  record Writers(Set<Name> keys, int rules) {
-    static final Writers NONE = new Writers(Set.of(), 0);
+  /** named compares so many characters of a rule in the time in which it passes one over. */
+  private static final int CHARACTERS_PER_RULE = 3;
+
+  /** The same of the name of its key. */
+  private static final int OCTETS_PER_RULE = 32;
+
+  /**
+   * The keys that the rules of a zone name, and what these count as: see {@link Rights#rules}.
+   *
+   * @param keys each with how much more its own count for it
+   */
+  record Writers(Map<Name, Integer> keys, int rules) {
+    static final Writers NONE = new Writers(Map.of(), 0);
   }
 
   /**
@@ -53,8 +63,13 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> write
 
   private static Writers writersOf(ZoneSpec zone) {
     return new Writers(
-        zone.grants().stream().map(Grant::key).collect(Collectors.toUnmodifiableSet()),
-        zone.grants().size());
+        zone.grants().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Grant::key,
+                    grant -> grant.rule().length() / CHARACTERS_PER_RULE,
+                    Integer::sum)),
+        zone.grants().stream().mapToInt(grant -> 1 + grant.key().length() / OCTETS_PER_RULE).sum());
   }
 
   /**
@@ -113,12 +128,13 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> write
     return new Rights() {
       @Override
       public boolean has(Name key, Name zone) {
-        return plan.get().writers.getOrDefault(zone, Writers.NONE).keys.contains(key);
+        return plan.get().writers.getOrDefault(zone, Writers.NONE).keys.containsKey(key);
       }
 
       @Override
-      public int rules(Name zone) {
-        return plan.get().writers.getOrDefault(zone, Writers.NONE).rules;
+      public int rules(Name key, Name zone) {
+        Writers its = plan.get().writers.getOrDefault(zone, Writers.NONE);
+        return its.rules + its.keys.getOrDefault(key, 0);
       }
     };
   }

@@ -80,6 +80,24 @@ class ZonePlanTest {
     assertThat(one).isEqualTo(other);
   }
 
+  @Test
+  void itsOwnRulesCountMoreForAKeyThanThoseOfOthers() {
+    Name owner = Name.fromConstantString("owner.");
+    List<Grant> grants =
+        IntStream.range(10, 20)
+            .mapToObj(i -> new Grant(owner, "subdomain h" + i + ".example.com. ANY"))
+            .toList();
+    var zone = new CatalogZone(new ZoneSpec(COM, grants, List.of()), Stage.SERVED);
+    var members = new ClusterKeys(List.of(TsigKey.generate("members", new SecureRandom())));
+
+    var rights =
+        ZonePlan.rightsOf(() -> ZonePlan.of(Catalog.of(List.of(zone)), file(), members, List.of()));
+
+    assertThat(rights.rules(Name.fromConstantString("other."), COM)).isEqualTo(10);
+    assertThat(rights.rules(owner, COM)).isEqualTo(110);
+    assertThat(rights.rules(owner, ORG)).isZero();
+  }
+
   private static Map<Name, ZoneSpec> plan(ClusterFile.Key... keys) {
     return ZonePlan.wished(file(keys));
   }

@@ -22,7 +22,7 @@ final class PolicyWork {
    * through none that is judged more often than its most.
    */
   int of(List<ClientUpdate> updates) {
-    int rules = rights.rules(updates.getFirst().zone());
+    int rules = rights.rules(updates.getFirst().key().name(), updates.getFirst().zone());
     long checks = updates.stream().mapToLong(ClientUpdate::policyChecks).sum();
     return (int) (Math.min(checks, LargeChanges.MOST) * rules / RULES_PER_RECORD);
   }

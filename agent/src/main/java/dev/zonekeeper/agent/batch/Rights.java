@@ -8,8 +8,11 @@ public interface Rights {
   /** Whether the key may change anything in the zone. */
   boolean has(Name key, Name zone);
 
-  /** How many rules the zone has, of all keys together. */
-  default int rules(Name zone) {
+  /**
+   * As how many the rules of the zone count for that key. One of another key counts once, as a
+   * rule; of its own named compares names and types, too.
+   */
+  default int rules(Name key, Name zone) {
     return 0;
   }
 }

@@ -6,6 +6,21 @@ interface Crowd {
 
   int waiting();
 
+  /** Those of both, each of which is in one or the other. */
+  default Crowd and(Crowd other) {
+    return new Crowd() {
+      @Override
+      public int inFlight() {
+        return Crowd.this.inFlight() + other.inFlight();
+      }
+
+      @Override
+      public int waiting() {
+        return Crowd.this.waiting() + other.waiting();
+      }
+    };
+  }
+
   /** Those that have to pass one and then the other. */
   static Crowd inTwoSteps(Crowd first, Crowd second) {
     return new Crowd() {

@@ -135,7 +135,8 @@ public final class Gateway {
     this.commits = commits;
     this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
     this.queries =
-        new QueryPath(toAsk, commits, new ServedZones(zones), forQueries, settings, counters);
+        new QueryPath(
+            toAsk, commits, new ServedZones(zones), forQueries, settings, counters, nanoTime);
     this.oldVersions = new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits());
     this.transfers =
         new TransferPath(

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
@@ -60,6 +61,13 @@ final class QueryPath {
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final Shares<Asker> atNamed;
+  private final LongAnswers longAnswers;
+
+  /** In the place of {@link #atNamed} where these are likely: one of an asker, two of all. */
+  private final Shares<Asker> forLongAnswers;
+
+  /** Metrics do not keep alive what they watch. */
+  private final Crowd crowd;
 
   /**
    * Before {@link #forwarded}: one's queries wait among themselves, whatever zones they are about.
@@ -83,7 +91,8 @@ final class QueryPath {
       ServedZones zones,
       DnsPool named,
       GatewaySettings settings,
-      GatewayCounters counters) {
+      GatewayCounters counters,
+      LongSupplier nanoTime) {
     this.route = route;
     this.commits = commits;
     this.zones = zones;
@@ -95,10 +104,13 @@ final class QueryPath {
     long bytes = settings.queueBytes();
     int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
     this.atNamed = new Shares<>(most, waiting, waiting, bytes);
+    this.longAnswers = new LongAnswers(zones, nanoTime);
+    this.forLongAnswers = new Shares<>(1, 2, waiting, waiting, bytes);
     this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.forwarded = new Shares<>(most, waiting, waiting, bytes);
-    counters.watch(atNamed, GatewayCounters.Kind.QUERY);
+    this.crowd = atNamed.and(forLongAnswers);
+    counters.watch(crowd, GatewayCounters.Kind.QUERY);
   }
 
   /** Takes a query to the leader and returns what its client is to be told. */
@@ -138,8 +150,9 @@ final class QueryPath {
   private Answer ask(byte[] message, Peek.Readable query, Asker asker, Leadership.Here view)
       throws NotSentException, InterruptedException {
     byte[] answer;
-    try (var _ = atNamed.enter(asker, message.length)) {
+    try (var _ = placeAtNamed(query, asker, message.length)) {
       answer = named.exchange(message, settings.namedTimeout());
+      longAnswers.note(query, answer);
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
@@ -160,6 +173,18 @@ final class QueryPath {
       octets.release(taken);
     }
     return new Answer.Relayed(answer);
+  }
+
+  private Shares<Asker>.Place placeAtNamed(Peek.Readable query, Asker asker, int length)
+      throws Admission.QueueFullException, InterruptedException {
+    if (!longAnswers.areLikely(query)) {
+      Shares<Asker>.Place place = atNamed.enter(asker, length);
+      if (!longAnswers.areLikely(query)) {
+        return place;
+      }
+      place.close(); // it may have waited behind the first of them, and thousands with it
+    }
+    return forLongAnswers.enter(asker, 1, length, settings.namedTimeout());
   }
 
   /** An alias may lead into another zone of ours, or to the SOA record of its own. */

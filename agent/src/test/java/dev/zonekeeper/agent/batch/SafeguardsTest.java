@@ -48,7 +48,7 @@ class SafeguardsTest {
             }
 
             @Override
-            public int rules(Name ofZone) {
+            public int rules(Name key, Name ofZone) {
               return rules;
             }
           },

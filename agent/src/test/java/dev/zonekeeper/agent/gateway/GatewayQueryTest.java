@@ -102,6 +102,34 @@ class GatewayQueryTest {
   }
 
   @Test
+  void afterALongAnswerNamedGetsOneQueryOfAnAskerAboutThatZoneAtATimeButForItsSoa()
+      throws Exception {
+    Member leader = scene.leader(patient());
+    Record large = Record.newRecord(HOST, Type.NULL, DClass.IN, 60, new byte[LongAnswers.LONG]);
+    Semaphore answers = new Semaphore(1);
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getQuestion().getType() == Type.NULL) {
+        answers.acquire();
+      }
+      exchange.answer(answer(message, large));
+    });
+    scene.tcp(leader).ask(query(1, HOST, Type.NULL).toWire());
+    Client greedy = scene.tcp(leader);
+    for (int id = 2; id < 12; id++) {
+      greedy.send(query(id, HOST, Type.NULL).toWire());
+    }
+    await().until(() -> leader.queued("query") == 9 && answers.getQueueLength() == 1);
+
+    byte[] soa = scene.tcp(leader).ask(query(12, new Name(HOST, 1), Type.SOA).toWire());
+
+    assertThat(rcode(soa)).isEqualTo(Rcode.NOERROR);
+    answers.release(10);
+    for (int i = 0; i < 10; i++) {
+      assertThat(rcode(greedy.receive())).isEqualTo(Rcode.NOERROR);
+    }
+  }
+
+  @Test
   void theAnswerForANameOfNoZoneOfOursDoesNotWait() throws Exception {
     Member leader = scene.leader(patient());
     leader.commits.hold();
