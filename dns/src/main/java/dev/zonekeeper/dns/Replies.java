@@ -117,6 +117,11 @@ public final class Replies {
     return request.authentication(keys.get(), clock) instanceof Authentication.Genuine;
   }
 
+  /** Whether an answer has the bit TC (RFC 1035 section 4.1.1). */
+  public static boolean isTruncated(byte[] answer) {
+    return answer.length >= Wire.HEADER && Wire.isTruncated(answer);
+  }
+
   /**
    * "Ask again over TCP": TC set, no records (RFC 2181 section 9), signed if the request's TSIG
    * verifies. It has the RCODE of the whole answer: some clients take that and do not ask again.

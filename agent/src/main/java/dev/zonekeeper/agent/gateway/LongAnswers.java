@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.Peek;
+import dev.zonekeeper.dns.Replies;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,9 +28,9 @@ final class LongAnswers {
     this.nanoTime = nanoTime;
   }
 
-  /** named has answered so. */
+  /** named has answered so, over TCP. One that is truncated may be empty, after all the work. */
   void note(Peek.Readable query, byte[] answer) {
-    if (answer.length > LONG) {
+    if (answer.length > LONG || Replies.isTruncated(answer)) {
       zones.of(query.name()).ifPresent(zone -> lastGiven.put(zone, nanoTime.getAsLong()));
     }
   }

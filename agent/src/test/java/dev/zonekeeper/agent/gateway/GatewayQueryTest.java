@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -101,8 +103,9 @@ class GatewayQueryTest {
     await().until(() -> rcode(client.ask(asked)) == Rcode.NOERROR);
   }
 
-  @Test
-  void afterALongAnswerNamedGetsOneQueryOfAnAskerAboutThatZoneAtATimeButForItsSoa()
+  @ParameterizedTest(name = "too long for any message: {0}")
+  @ValueSource(booleans = {false, true})
+  void afterALongAnswerNamedGetsOneQueryOfAnAskerAboutThatZoneAtATimeButForItsSoa(boolean isCut)
       throws Exception {
     Member leader = scene.leader(patient());
     Record large = Record.newRecord(HOST, Type.NULL, DClass.IN, 60, new byte[LongAnswers.LONG]);
@@ -111,7 +114,11 @@ class GatewayQueryTest {
       if (Wire.parse(message).getQuestion().getType() == Type.NULL) {
         answers.acquire();
       }
-      exchange.answer(answer(message, large));
+      Message answer = Wire.parse(isCut ? answer(message) : answer(message, large));
+      if (isCut) {
+        answer.getHeader().setFlag(Flags.TC);
+      }
+      exchange.answer(answer.toWire());
     });
     scene.tcp(leader).ask(query(1, HOST, Type.NULL).toWire());
     Client greedy = scene.tcp(leader);
