@@ -10,6 +10,22 @@ public final class AliasedAnswer {
   private AliasedAnswer() {}
 
   /**
+   * Whether an answer may depend on any name of its zone: it has the serial, as all negative ones
+   * do (RFC 2308 section 3), or name servers, which come with their addresses.
+   *
+   * @param answer a message with a whole header
+   */
+  public static boolean isAboutItsZone(byte[] answer) {
+    RecordCursor cursor = new RecordCursor(answer);
+    while (cursor.next() && cursor.section() <= RecordCursor.AUTHORITY) {
+      if (cursor.type() == Type.SOA || cursor.type() == Type.NS) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
    * The owners of the records in the answer and authority sections, if an alias is among them: the
    * name that was asked for, those it leads to, also where there is nothing, and the zone that says
    * so. Empty if there is no alias, or the message is broken.

@@ -8,6 +8,7 @@ import org.xbill.DNS.ARecord;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
@@ -48,6 +49,17 @@ class AliasedAnswerTest {
     Record soa = new SOARecord(ZONE, DClass.IN, 300, ZONE, ZONE, 1, 3600, 600, 86400, 300);
     assertThat(AliasedAnswer.owners(message(new Record[] {alias()}, soa)))
         .containsExactly(ALIAS, TARGET, ZONE);
+  }
+
+  @Test
+  void withTheSerialOrANameServerAnAnswerIsAboutAllOfItsZone() {
+    Record soa = new SOARecord(ZONE, DClass.IN, 300, ZONE, ZONE, 1, 3600, 600, 86400, 300);
+    Record server = new NSRecord(ZONE, DClass.IN, 300, TARGET);
+
+    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[0], soa))).isTrue();
+    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[0], server))).isTrue();
+    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[] {server}))).isTrue();
+    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[] {address(TARGET)}))).isFalse();
   }
 
   @Test

@@ -45,11 +45,15 @@ final class Touched {
   }
 
   /**
-   * Whether an answer about one of the names may show something of an update: the name itself, what
-   * is above it (a delegation, a wildcard), or what is below, because of which it exists.
+   * Whether an answer about one of the names may show something of an update: of the name itself,
+   * of what is above it (a delegation, a wildcard), or of what is below it or one of its ancestors.
+   * Because of that these exist, and no wildcard answers (RFC 4592 section 2.2.2).
+   *
+   * @param asked none stands for all
    */
   boolean concerns(Set<Name> asked) {
     return areTooMany
+        || asked.isEmpty()
         || asked.stream().anyMatch(name -> names.keySet().stream().anyMatch(t -> shows(name, t)));
   }
 
@@ -58,6 +62,6 @@ final class Touched {
       return touched.equals(asked);
     }
     Name at = touched.isWild() ? new Name(touched, 1) : touched;
-    return asked.subdomain(at) || at.subdomain(asked);
+    return asked.subdomain(new Name(at, Math.max(0, at.labels() - zone.labels() - 1)));
   }
 }

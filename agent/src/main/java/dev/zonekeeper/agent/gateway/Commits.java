@@ -78,7 +78,7 @@ public interface Commits {
    * this was called is committed. Returns at once when nothing is outstanding, so a zone stays
    * readable when too few members are in sync for any commit, but for what is not committed.
    *
-   * @param asked the names that the answer is about
+   * @param asked the names that the answer is about; none if it may be any of the zone
    * @throws NotCommittedException it will not be committed, or not in time; a failover may take it
    *     back
    */

@@ -207,8 +207,9 @@ final class QueryPath {
       zones.of(new Name(query.name(), 1)).ifPresent(shown::add); // the parent has it (RFC 4035)
     }
     owners.forEach(owner -> zones.of(owner).ifPresent(shown::add));
+    Set<Name> about = AliasedAnswer.isAboutItsZone(answer) ? Set.of() : asked;
     for (Name zone : shown) {
-      commits.settleForRead(zone, asked);
+      commits.settleForRead(zone, about);
     }
   }
 

@@ -24,6 +24,15 @@ class TouchedTest {
     assertThat(touched.concerns(Set.of(WWW))).isFalse();
   }
 
+  @Test
+  void a_name_decides_whether_a_wildcard_answers_for_those_beside_it() {
+    touched.add(Set.of(Name.fromConstantString("x.e.example.com.")));
+
+    assertThat(touched.concerns(Set.of(Name.fromConstantString("y.e.example.com.")))).isTrue();
+    assertThat(touched.concerns(Set.of())).isTrue();
+    assertThat(touched.concerns(Set.of(WWW, ZONE))).isFalse();
+  }
+
   /** A client must not fill the memory with names. */
   @Test
   void past_all_measure_every_name_counts_as_touched_until_all_is_committed() {
