@@ -10,19 +10,35 @@ public final class AliasedAnswer {
   private AliasedAnswer() {}
 
   /**
-   * Whether an answer may depend on any name of its zone: it has the serial, as all negative ones
-   * do (RFC 2308 section 3), or name servers, which come with their addresses.
+   * Whether an answer has the serial of a zone, as all negative ones do (RFC 2308 section 3).
    *
    * @param answer a message with a whole header
    */
-  public static boolean isAboutItsZone(byte[] answer) {
+  public static boolean hasSerial(byte[] answer) {
     RecordCursor cursor = new RecordCursor(answer);
     while (cursor.next() && cursor.section() <= RecordCursor.AUTHORITY) {
-      if (cursor.type() == Type.SOA || cursor.type() == Type.NS) {
+      if (cursor.type() == Type.SOA) {
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * The name servers in an answer: it has their addresses, too, if there are any.
+   *
+   * @param answer a message with a whole header
+   */
+  public static Set<Name> servers(byte[] answer) {
+    Set<Name> servers = new LinkedHashSet<>();
+    RecordCursor cursor = new RecordCursor(answer);
+    while (cursor.next() && cursor.section() <= RecordCursor.AUTHORITY) {
+      Name server = cursor.type() == Type.NS ? Wire.name(answer, cursor.dataAt()) : null;
+      if (server != null) {
+        servers.add(server);
+      }
+    }
+    return servers;
   }
 
   /**

@@ -52,14 +52,20 @@ class AliasedAnswerTest {
   }
 
   @Test
-  void withTheSerialOrANameServerAnAnswerIsAboutAllOfItsZone() {
+  void aNegativeAnswerHasTheSerial() {
     Record soa = new SOARecord(ZONE, DClass.IN, 300, ZONE, ZONE, 1, 3600, 600, 86400, 300);
+
+    assertThat(AliasedAnswer.hasSerial(message(new Record[0], soa))).isTrue();
+    assertThat(AliasedAnswer.hasSerial(message(new Record[] {address(TARGET)}))).isFalse();
+  }
+
+  @Test
+  void anAnswerOrAReferralSpeaksOfItsNameServers() {
     Record server = new NSRecord(ZONE, DClass.IN, 300, TARGET);
 
-    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[0], soa))).isTrue();
-    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[0], server))).isTrue();
-    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[] {server}))).isTrue();
-    assertThat(AliasedAnswer.isAboutItsZone(message(new Record[] {address(TARGET)}))).isFalse();
+    assertThat(AliasedAnswer.servers(message(new Record[0], server))).containsExactly(TARGET);
+    assertThat(AliasedAnswer.servers(message(new Record[] {server}))).containsExactly(TARGET);
+    assertThat(AliasedAnswer.servers(message(new Record[] {alias()}))).isEmpty();
   }
 
   @Test

@@ -201,13 +201,14 @@ final class QueryPath {
     }
     Set<Name> asked = new LinkedHashSet<>(owners);
     asked.add(query.name());
+    asked.addAll(AliasedAnswer.servers(answer));
     Set<Name> shown = new LinkedHashSet<>();
     zones.of(query.name()).ifPresent(shown::add);
     if (query.type() == Type.DS && query.name().labels() > 1) {
       zones.of(new Name(query.name(), 1)).ifPresent(shown::add); // the parent has it (RFC 4035)
     }
     owners.forEach(owner -> zones.of(owner).ifPresent(shown::add));
-    Set<Name> about = AliasedAnswer.isAboutItsZone(answer) ? Set.of() : asked;
+    Set<Name> about = AliasedAnswer.hasSerial(answer) ? Set.of() : asked;
     for (Name zone : shown) {
       commits.settleForRead(zone, about);
     }
