@@ -11,12 +11,13 @@ import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
- * Has {@code named} work on few transfers of one key at a time. One message can take it 0.2 s, if
- * the names in it are chosen so, and an update waits several times for one message of each
- * transfer. One that waits for its client takes no turn meanwhile. Thread-safe.
+ * Has {@code named} work on few transfers at a time. One message can take it 0.2 s, if the names in
+ * it are chosen so, and an update waits several times for one message of each transfer. One that
+ * waits for its client takes no turn meanwhile. Thread-safe.
  */
 final class TransferTurns {
   static final int OF_A_KEY = 2;
+  static final int OF_ALL = 4;
 
   /** To pass a message on takes less, unless the client has yet to read those before. */
   static final Duration PAUSE = Duration.ofMillis(20);
@@ -26,6 +27,9 @@ final class TransferTurns {
   /** Of each key that has transfers. */
   private final Map<Optional<Name>, Line> lines = new ConcurrentHashMap<>();
 
+  /** In it waits the first of each key's. */
+  private final Line all = new Line(OF_ALL);
+
   TransferTurns(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
@@ -34,7 +38,7 @@ final class TransferTurns {
   Turn take(Optional<Name> key) throws InterruptedException {
     Turn turn = new Turn(key, lines.compute(key, (_, line) -> Line.joined(line)));
     try {
-      turn.line.await(turn);
+      turn.await();
       return turn;
     } catch (InterruptedException e) {
       turn.close();
@@ -61,9 +65,18 @@ final class TransferTurns {
     /** That is over. If it took long, this blocks until it has a turn again. */
     void goesOn() throws InterruptedException {
       if (isPaused()) {
-        line.await(this);
+        await();
       }
       waitsSince = Optional.empty();
+    }
+
+    private void await() throws InterruptedException {
+      try (var _ = line.awaitRoom();
+          var _ = all.awaitRoom()) {
+        waitsSince = Optional.empty();
+        line.begin(this);
+        all.begin(this);
+      }
     }
 
     private boolean isPaused() {
@@ -72,38 +85,54 @@ final class TransferTurns {
 
     @Override
     public void close() {
+      all.end(this);
       line.end(this);
       lines.compute(key, (_, its) -> --its.transfers == 0 ? null : its);
     }
   }
 
   private static final class Line {
+    private final int most;
     private final Semaphore first = new Semaphore(1, true);
     private final Set<Turn> begun = new HashSet<>();
 
     /** Guarded by its entry in the map. */
     private int transfers;
 
+    /** Nobody else comes to have a turn until it is closed. */
+    private interface Room extends AutoCloseable {
+      @Override
+      void close();
+    }
+
+    Line(int most) {
+      this.most = most;
+    }
+
     static Line joined(Line there) {
-      Line line = there == null ? new Line() : there;
+      Line line = there == null ? new Line(OF_A_KEY) : there;
       line.transfers++;
       return line;
     }
 
-    void await(Turn turn) throws InterruptedException {
+    Room awaitRoom() throws InterruptedException {
       first.acquire();
       try {
-        begin(turn);
-      } finally {
+        awaitFewer();
+        return first::release;
+      } catch (InterruptedException e) {
         first.release();
+        throw e;
       }
     }
 
-    private synchronized void begin(Turn turn) throws InterruptedException {
-      while (begun.stream().filter(one -> !one.isPaused()).count() >= OF_A_KEY) {
+    private synchronized void awaitFewer() throws InterruptedException {
+      while (begun.stream().filter(one -> !one.isPaused()).count() >= most) {
         wait(PAUSE.toMillis());
       }
-      turn.waitsSince = Optional.empty();
+    }
+
+    synchronized void begin(Turn turn) {
       begun.add(turn);
     }
 

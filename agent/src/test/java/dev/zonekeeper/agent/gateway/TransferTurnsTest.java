@@ -39,6 +39,18 @@ class TransferTurnsTest {
   }
 
   @Test
+  void many_keys_have_no_more_than_there_are_for_all() throws Exception {
+    for (int i = TransferTurns.OF_A_KEY; i < TransferTurns.OF_ALL; i++) {
+      turns.take(Optional.of(Name.fromConstantString("key" + i + ".")));
+    }
+    Future<?> next = waiting(() -> turns.take(BOB));
+
+    first.close();
+
+    await().until(next::isDone);
+  }
+
+  @Test
   void who_waits_long_for_its_client_makes_room_and_has_to_wait_for_a_turn_again()
       throws Exception {
     first.waits();
