@@ -56,7 +56,6 @@ final class LargeRrsets {
   private long free;
   private long since;
 
-  /** */
   LargeRrsets(NamedZones zones, Rights rights, long nanos) {
     this.rights = rights;
     this.zones = zones;
