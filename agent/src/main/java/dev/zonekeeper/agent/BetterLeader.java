@@ -5,6 +5,8 @@ import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,8 @@ import org.xbill.DNS.Name;
 /**
  * A leader that has no file of a zone hands the lead to a member that has its last state: that one
  * may have been away for a moment when this one's turn came. To each once for each zone, so that
- * the lead does not go round among members that all lack something.
+ * the lead does not go round among members that all lack something; again only if that one has
+ * begun anew, for it may have died when it was to take over.
  */
 final class BetterLeader {
   private static final Logger LOG = LoggerFactory.getLogger(BetterLeader.class);
@@ -25,13 +28,22 @@ final class BetterLeader {
   /** In a question the name of a zone; in the answer the id of that which named serves. */
   private static final String SERVES = "serves";
 
+  /** In the answer: another whenever the agent or its named has been started again. */
+  private static final String LIFE = "life";
+
+  /** Or one that dies of each takeover would get the lead for ever. */
+  private static final int MOST_LIVES = 3;
+
   private record Try(MemberId member, Name zone, String id) {}
 
   private final MemberParts parts;
   private final PrimaryMember member;
   private final NamedKeeper named;
   private final SharedAccess store;
-  private final Set<Try> tried = new HashSet<>();
+  private final long bornAt = System.currentTimeMillis();
+
+  /** In which lives of the other. */
+  private final Map<Try, Set<String>> tried = new HashMap<>();
 
   BetterLeader(MemberParts parts, PrimaryMember member, NamedKeeper named, SharedAccess store) {
     this.parts = parts;
@@ -57,10 +69,15 @@ final class BetterLeader {
   private void handOverIfItCan(MemberId other) throws IOException, InterruptedException {
     List<Try> open = openWith(other);
     for (Try one : open) {
-      if (serves(one)) {
+      Map<String, String> said = ask(one);
+      String life = said.getOrDefault(LIFE, "");
+      if (lives(one).contains(life)) {
+        return;
+      }
+      if (one.id.equals(said.get(SERVES))) {
         if (store.handOver(parts.name(), other)) {
           LOG.warn("{} is to lead: it has zone {}, and this member has not", other, one.zone);
-          tried.addAll(open);
+          open.forEach(each -> tried.computeIfAbsent(each, _ -> new HashSet<>()).add(life));
         }
         return;
       }
@@ -73,13 +90,17 @@ final class BetterLeader {
         .filter(zone -> zone.getValue().lastHeldBy().contains(other))
         .filter(zone -> !Files.exists(parts.files().file(zone.getKey())))
         .map(zone -> new Try(other, zone.getKey(), zone.getValue().id()))
-        .filter(one -> !tried.contains(one))
+        .filter(one -> lives(one).size() < MOST_LIVES)
+        .sorted(Comparator.comparing(tried::containsKey))
         .toList();
   }
 
-  private boolean serves(Try one) throws IOException, InterruptedException {
-    Map<String, String> question = Map.of(SERVES, one.zone.toString());
-    return one.id.equals(member.others().send(one.member.name(), question).get(SERVES));
+  private Set<String> lives(Try one) {
+    return tried.getOrDefault(one, Set.of());
+  }
+
+  private Map<String, String> ask(Try one) throws IOException, InterruptedException {
+    return member.others().send(one.member.name(), Map.of(SERVES, one.zone.toString()));
   }
 
   /** What this member says if a leader asks it so; nothing if it does not have the zone. */
@@ -89,7 +110,7 @@ final class BetterLeader {
         Name zone = Name.fromString(question.get(SERVES));
         String id = named.plan().ids().get(zone);
         if (id != null && parts.local().soa(zone).isPresent()) {
-          return Map.of(SERVES, id);
+          return Map.of(SERVES, id, LIFE, bornAt + "/" + parts.server().pid().orElse(0));
         }
       }
     } catch (IOException e) {

@@ -133,12 +133,17 @@ final class NamedKeeper {
    * Watches named until interrupted.
    *
    * @param fetchesNothing whether it is told of changes in vain
+   * @param isAsked whether clients' queries or transfers are at it
    */
-  void watch(BooleanSupplier fetchesNothing) throws InterruptedException {
+  void watch(BooleanSupplier fetchesNothing, BooleanSupplier isAsked) throws InterruptedException {
     ClockWatch clock = new ClockWatch(server.rndc()::reconfig);
     Busy busy =
         new Busy(
-            server::isReconfiguring, server.unanswered(), this::processorTime, System::nanoTime);
+            server::isReconfiguring,
+            server.unanswered(),
+            isAsked,
+            this::processorTime,
+            System::nanoTime);
     while (!Thread.interrupted()) {
       Thread.sleep(PROBE_EVERY);
       if (!server.isRunning() || server.isStarting() || stopping) {

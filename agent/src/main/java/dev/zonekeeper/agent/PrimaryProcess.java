@@ -97,6 +97,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final NamedKeeper named;
   private final PrimaryMember member;
   private final BetterLeader betterLeader;
+  private final DnsPool forQueries;
   private final Growth growth;
   private final Replies replies;
   private final Gateway gateway;
@@ -202,6 +203,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     ClientKeys clientKeys = parts.clientKeys();
     this.replies = new Replies(clientKeys::ring);
     this.growth = Growth.of(parts.server(), parts.files(), parts.settings().data(), named::zones);
+    this.forQueries = toNamed();
     this.gateway =
         new Gateway(
             election,
@@ -223,7 +225,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 Clock.systemUTC(),
                 batch -> counters.together(batch.size()),
                 zone -> counters.limits().reached(AtLimit.Limit.CHANGES, () -> "zone " + zone)),
-            toNamed(),
+            forQueries,
             replies,
             named::answered,
             growth::isFull,
@@ -279,7 +281,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     // Not anew: of its last decision only a part may have been carried out.
     threads.startOnce("election", () -> election.run(member));
     threads.start("lease-watch", lease::watch);
-    threads.start("named-watch", () -> named.watch(follow::isUnheeded));
+    threads.start("named-watch", () -> named.watch(follow::isUnheeded, forQueries::isInUse));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);

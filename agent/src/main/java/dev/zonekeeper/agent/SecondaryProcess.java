@@ -109,7 +109,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
         .register(metrics);
     this.http = StatusServer.start(parts.settings().everywhere(MemberSettings::http), sources());
     threads.start("lease-watch", lease::watch);
-    threads.start("named-watch", () -> named.watch(follow::isUnheeded));
+    threads.start("named-watch", () -> named.watch(follow::isUnheeded, () -> false));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);

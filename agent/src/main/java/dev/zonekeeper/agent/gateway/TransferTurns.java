@@ -13,7 +13,7 @@ import org.xbill.DNS.Name;
 /**
  * Has {@code named} work on few transfers at a time. One message can take it 0.2 s, if the names in
  * it are chosen so, and an update waits several times for one message of each transfer. One that
- * waits for its client takes no turn meanwhile. Thread-safe.
+ * waits for its client takes no turn once named has filled the buffers. Thread-safe.
  */
 final class TransferTurns {
   static final int OF_A_KEY = 2;
@@ -21,6 +21,12 @@ final class TransferTurns {
 
   /** To pass a message on takes less, unless the client has yet to read those before. */
   static final Duration PAUSE = Duration.ofMillis(20);
+
+  /** So many messages named may still make, for the buffers, when nobody reads any more. */
+  static final int AHEAD = 6;
+
+  /** named is taken to have made those by then, however slow it was. */
+  static final Duration LONGEST_AHEAD = Duration.ofSeconds(5);
 
   private final LongSupplier nanoTime;
 
@@ -38,7 +44,9 @@ final class TransferTurns {
   Turn take(Optional<Name> key) throws InterruptedException {
     Turn turn = new Turn(key, lines.compute(key, (_, line) -> Line.joined(line)));
     try {
+      long asked = nanoTime.getAsLong();
       turn.await();
+      turn.hasWaited = nanoTime.getAsLong() - asked >= PAUSE.toNanos();
       return turn;
     } catch (InterruptedException e) {
       turn.close();
@@ -51,15 +59,33 @@ final class TransferTurns {
     private final Optional<Name> key;
     private final Line line;
     private volatile Optional<Long> waitsSince = Optional.empty();
+    private boolean hasWaited;
+    private long askedAt;
+    private boolean outlasts;
+
+    /** Nanoseconds that named has lately taken for a message; not those from the buffers. */
+    private volatile long forOne;
 
     private Turn(Optional<Name> key, Line line) {
       this.key = key;
       this.line = line;
     }
 
+    /** Whether others were in its way. */
+    boolean hasWaited() {
+      return hasWaited;
+    }
+
     /** It waits for somebody else than named now. */
     void waits() {
-      waitsSince = Optional.of(nanoTime.getAsLong());
+      long now = nanoTime.getAsLong();
+      forOne = Math.max(now - askedAt, forOne - forOne / AHEAD);
+      waitsSince = Optional.of(now);
+    }
+
+    /** Its client has gone. named learns that by sending, so the turn outlasts it. */
+    void cutOff() {
+      outlasts = forOne > PAUSE.toNanos();
     }
 
     /** That is over. If it took long, this blocks until it has a turn again. */
@@ -67,20 +93,26 @@ final class TransferTurns {
       if (isPaused()) {
         await();
       }
+      asksNamed();
+    }
+
+    private void asksNamed() {
+      askedAt = nanoTime.getAsLong();
       waitsSince = Optional.empty();
     }
 
     private void await() throws InterruptedException {
       try (var _ = line.awaitRoom();
           var _ = all.awaitRoom()) {
-        waitsSince = Optional.empty();
+        asksNamed();
         line.begin(this);
         all.begin(this);
       }
     }
 
     private boolean isPaused() {
-      return waitsSince.filter(at -> nanoTime.getAsLong() - at >= PAUSE.toNanos()).isPresent();
+      long grace = PAUSE.toNanos() + Math.min(AHEAD * forOne, LONGEST_AHEAD.toNanos());
+      return waitsSince.filter(at -> nanoTime.getAsLong() - at >= grace).isPresent();
     }
 
     @Override
@@ -95,6 +127,7 @@ final class TransferTurns {
     private final int most;
     private final Semaphore first = new Semaphore(1, true);
     private final Set<Turn> begun = new HashSet<>();
+    private final Set<Turn> gone = new HashSet<>();
 
     /** Guarded by its entry in the map. */
     private int transfers;
@@ -127,9 +160,14 @@ final class TransferTurns {
     }
 
     private synchronized void awaitFewer() throws InterruptedException {
-      while (begun.stream().filter(one -> !one.isPaused()).count() >= most) {
+      while (atWork() >= most) {
         wait(PAUSE.toMillis());
       }
+    }
+
+    private long atWork() {
+      gone.removeIf(Turn::isPaused);
+      return gone.size() + begun.stream().filter(one -> !one.isPaused()).count();
     }
 
     synchronized void begin(Turn turn) {
@@ -137,7 +175,9 @@ final class TransferTurns {
     }
 
     synchronized void end(Turn turn) {
-      begun.remove(turn);
+      if (begun.remove(turn) && turn.outlasts) {
+        gone.add(turn);
+      }
       notifyAll();
     }
   }

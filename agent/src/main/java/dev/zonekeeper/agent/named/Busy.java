@@ -10,11 +10,12 @@ import java.util.function.Supplier;
  * the next would have the same to do, and a takeover before it. For one thread.
  */
 public final class Busy {
-  /** For so long it may work on updates and answer nothing at all. */
+  /** For so long it may work for clients and answer nothing at all. */
   static final Duration LIMIT = Duration.ofSeconds(15);
 
   private final BooleanSupplier isReconfiguring;
   private final Unanswered updates;
+  private final BooleanSupplier isAsked;
   private final Supplier<Duration> processorTime;
   private final LongSupplier nanoTime;
   private long answers;
@@ -24,16 +25,19 @@ public final class Busy {
    * Makes it.
    *
    * @param isReconfiguring whether named reads its configuration: thousands of keys take seconds
+   * @param isAsked whether clients' queries or transfers are at named
    * @param processorTime what named has used since its start
    * @param nanoTime a clock that never goes back, in nanoseconds, like {@link System#nanoTime}
    */
   public Busy(
       BooleanSupplier isReconfiguring,
       Unanswered updates,
+      BooleanSupplier isAsked,
       Supplier<Duration> processorTime,
       LongSupplier nanoTime) {
     this.isReconfiguring = isReconfiguring;
     this.updates = updates;
+    this.isAsked = isAsked;
     this.processorTime = processorTime;
     this.nanoTime = nanoTime;
     this.heardAt = nanoTime.getAsLong();
@@ -42,8 +46,8 @@ public final class Busy {
   /** Makes a probe; a silence for a good reason becomes {@link NamedHealth.AtWork}. */
   public NamedHealth.Health look(Supplier<NamedHealth.Health> probe) {
     boolean reads = isReconfiguring.getAsBoolean();
-    boolean hasUpdates = updates.any();
-    Duration before = reads || hasUpdates ? processorTime.get() : Duration.ZERO;
+    boolean hasWork = updates.any() || isAsked.getAsBoolean();
+    Duration before = reads || hasWork ? processorTime.get() : Duration.ZERO;
     NamedHealth.Health health = probe.get();
     long answered = updates.answered();
     if (health instanceof NamedHealth.Alive || answered != answers) {
@@ -56,7 +60,7 @@ public final class Busy {
     Duration work = processorTime.get().minus(before);
     boolean isPatient = nanoTime.getAsLong() - heardAt < LIMIT.toNanos();
     boolean isBusy =
-        (reads && work.isPositive()) || (hasUpdates && isPatient && work.compareTo(Hang.WORK) > 0);
+        (reads && work.isPositive()) || (hasWork && isPatient && work.compareTo(Hang.WORK) > 0);
     return isBusy ? new NamedHealth.AtWork() : health;
   }
 }

@@ -202,13 +202,14 @@ public final class NamedConf {
 
   /**
    * Where only the agent connects, its connections may be idle as long as BIND allows: 120 s
-   * instead of 30 s. What a batch has changed is read in one message. And loopback does not come
-   * and go.
+   * instead of 30 s. What a batch has changed is read in one message. named does not work far ahead
+   * of who reads a transfer. And loopback does not come and go.
    */
   private static final String AGENT_ONLY_OPTIONS =
       """
         tcp-idle-timeout 1200;
         transfer-message-size 65535;
+        tcp-send-buffer 65536;
         automatic-interface-scan no;
         interface-interval 0;
       """;

@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -66,6 +67,34 @@ class TransferTurnsTest {
         });
     next.get().close();
     await().until(again::isDone);
+  }
+
+  @Test
+  void where_named_is_slow_it_makes_room_when_named_has_filled_the_buffers() throws Exception {
+    long forOne = Duration.ofMillis(200).toNanos();
+    now.addAndGet(forOne);
+    first.waits();
+    now.addAndGet(TransferTurns.AHEAD * forOne);
+    Future<TransferTurns.Turn> next = waiting(() -> turns.take(ALICE));
+
+    now.addAndGet(TransferTurns.PAUSE.toNanos());
+
+    await().until(next::isDone);
+    assertThat(next.get().hasWaited()).isTrue();
+    assertThat(first.hasWaited()).isFalse();
+  }
+
+  @Test
+  void and_so_does_one_whose_client_has_hung_up() throws Exception {
+    now.addAndGet(Duration.ofMillis(200).toNanos());
+    first.waits();
+    first.cutOff();
+    first.close();
+    Future<?> next = waiting(() -> turns.take(ALICE));
+
+    now.addAndGet(TransferTurns.LONGEST_AHEAD.toNanos());
+
+    await().until(next::isDone);
   }
 
   private static <T> Future<T> waiting(Callable<T> work) {

@@ -15,15 +15,25 @@ class BusyTest {
 
   private final Unanswered updates = new Unanswered();
   private boolean reads;
+  private boolean asked;
   private Duration used = Duration.ofHours(1);
   private long now;
-  private final Busy busy = new Busy(() -> reads, updates, () -> used, () -> now);
+  private final Busy busy = new Busy(() -> reads, updates, () -> asked, () -> used, () -> now);
 
   @Test
   void aNamedThatWorksOnUpdatesIsExcused() {
     leaveOneUnanswered();
 
     assertThat(isExcused(SECOND, HARD)).isTrue();
+  }
+
+  @Test
+  void soIsOneThatWorksOnQueriesForAsLong() {
+    asked = true;
+
+    assertThat(isExcused(SECOND, HARDLY)).isFalse();
+    assertThat(isExcused(SECOND, HARD)).isTrue();
+    assertThat(isExcused(Busy.LIMIT, HARD)).isFalse();
   }
 
   @Test

@@ -72,6 +72,9 @@ public final class DnsPool implements Exchanger, AutoCloseable {
     boolean accepts(byte[] message, byte[] answer);
   }
 
+  /** Octets of a transfer from this machine that may lie unread: two messages, not a hundred. */
+  private static final int AHEAD = 128 * 1024;
+
   private final Supplier<List<InetSocketAddress>> places;
   private final Limits limits;
   private final Dialer dialer;
@@ -178,6 +181,9 @@ public final class DnsPool implements Exchanger, AutoCloseable {
         lock.unlock();
       }
       try {
+        if (socket.getInetAddress().isLoopbackAddress()) {
+          socket.setReceiveBufferSize(AHEAD);
+        }
         socket.setSoTimeout(Math.toIntExact(idleTimeout.toMillis()));
         TcpFrames.write(socket.getOutputStream(), query);
         var in = new BufferedInputStream(socket.getInputStream(), 16 * 1024);
@@ -210,6 +216,16 @@ public final class DnsPool implements Exchanger, AutoCloseable {
       all.forEach(connection -> closeLocked(connection, "the pool was closed"));
       streams.forEach(Dialer::closeQuietly);
       waiting.wakeAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether a message waits for its answer, or a transfer is under way. */
+  public boolean isInUse() {
+    lock.lock();
+    try {
+      return !streams.isEmpty() || inFlight() > 0;
     } finally {
       lock.unlock();
     }
