@@ -33,9 +33,6 @@ final class ClientKeys {
 
   static final Name OF_THE_AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
 
-  /** named answers nothing while it reads them, for a time that grows with their square. */
-  static final int MOST = 20_000;
-
   private final Supplier<ClusterFile> cluster;
   private final Supplier<ClusterKeys> members;
   private final Predicate<String> algorithms;
@@ -98,8 +95,8 @@ final class ClientKeys {
     Map<Name, String> wrong = new LinkedHashMap<>();
     KeyFiles files = new KeyFiles();
     for (ClusterFile.Key key : now.keys()) {
-      if (next.size() == MOST) {
-        wrong.put(key.name(), "there are %d before it; so are all after it".formatted(MOST));
+      if (next.size() == ClusterFile.MOST_KEYS) {
+        wrong.put(key.name(), "there are %d before it; so are all after it".formatted(next.size()));
         break;
       }
       try {

@@ -83,7 +83,9 @@ class ClientKeysTest {
   @Test
   void soAreThoseThatComeAfterTheMost() throws Exception {
     String[] clients =
-        IntStream.rangeClosed(0, ClientKeys.MOST).mapToObj(i -> "k" + i).toArray(String[]::new);
+        IntStream.rangeClosed(0, ClusterFile.MOST_KEYS)
+            .mapToObj(i -> "k" + i)
+            .toArray(String[]::new);
     String secret = Base64.getEncoder().encodeToString(new byte[32]);
     for (String client : clients) {
       Files.writeString(
@@ -92,8 +94,8 @@ class ClientKeysTest {
     }
     names(clients);
 
-    assertThat(keys.all()).hasSize(ClientKeys.MOST);
-    assertThat(keys.all().getLast().name()).hasToString(clients[ClientKeys.MOST - 1] + ".");
+    assertThat(keys.all()).hasSize(ClusterFile.MOST_KEYS);
+    assertThat(keys.all().getLast().name()).hasToString(clients[ClusterFile.MOST_KEYS - 1] + ".");
   }
 
   @Test

@@ -3,9 +3,15 @@ package dev.zonekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.NewCluster;
 import dev.zonekeeper.control.Zones;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -202,6 +208,24 @@ class RefusalsTest {
           """)
   void whereThereIsNoPod(String command, String message) {
     assertRefused(cli.plain(command.split(" ")), message);
+  }
+
+  @Test
+  void aKeyThatMembersWouldLeaveOutIsNotMade() throws Exception {
+    aClusterThatIsDown();
+    ObjectMapper json = new ObjectMapper();
+    File file = dir.resolve("cluster.json").toFile();
+    JsonNode cluster = json.readTree(file);
+    ArrayNode keys = cluster.withArray("keys");
+    while (keys.size() < ClusterFile.MOST_KEYS) {
+      keys.add(keys.get(0).<ObjectNode>deepCopy().put("name", "k" + keys.size()));
+    }
+    json.writeValue(file, cluster);
+    var before = content();
+
+    assertRefused(cli.run("key", "add", "more", "--transfer"), "20000 keys at most");
+
+    assertThat(content()).isEqualTo(before);
   }
 
   @Test

@@ -120,6 +120,11 @@ public final class KeyAddition {
     if (has(cluster, name)) {
       throw OperationFailed.refused("key " + name.toString(true) + " is there already");
     }
+    if (cluster.keys().size() >= ClusterFile.MOST_KEYS) {
+      throw OperationFailed.refused(
+          "a cluster has %d keys at most; make room with: key remove NAME"
+              .formatted(ClusterFile.MOST_KEYS));
+    }
   }
 
   private static boolean has(ClusterFile cluster, Name name) {

@@ -48,6 +48,12 @@ public record ClusterFile(
   /** The version of the file's format that this program reads and writes. */
   public static final int VERSION = 1;
 
+  /**
+   * Members leave out the keys after so many: named answers nothing while it reads them, for a time
+   * that grows with their square.
+   */
+  public static final int MOST_KEYS = 20_000;
+
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
   /** What a member may become. */
