@@ -11,9 +11,10 @@ import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
- * Has {@code named} work on few transfers at a time. One message can take it 0.2 s, if the names in
- * it are chosen so, and an update waits several times for one message of each transfer. One that
- * waits for its client takes no turn once named has filled the buffers. Thread-safe.
+ * Has {@code named} work on few transfers at a time. One message can take it 0.2 s, if it has a
+ * long record that is chosen so, and an update waits several times for one message of each
+ * transfer. One that waits for its client takes no turn once named has filled the buffers.
+ * Thread-safe.
  */
 final class TransferTurns {
   static final int OF_A_KEY = 2;
@@ -22,7 +23,7 @@ final class TransferTurns {
   /** To pass a message on takes less, unless the client has yet to read those before. */
   static final Duration PAUSE = Duration.ofMillis(20);
 
-  /** So many messages named may still make, for the buffers, when nobody reads any more. */
+  /** So many long messages named may still make, for the buffers, when nobody reads any more. */
   static final int AHEAD = 6;
 
   /** named is taken to have made those by then, however slow it was. */

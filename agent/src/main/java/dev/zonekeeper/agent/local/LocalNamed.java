@@ -7,6 +7,7 @@ import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.agent.named.NameServer;
+import dev.zonekeeper.agent.named.NamedConf;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneWriter;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
@@ -69,6 +71,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
    * Each may take some MiB, and a few short updates can change that much in any number of zones.
    */
   private static final int LONG_READS = 3;
+
+  /** Octets of changes that any number of zones may read at once. */
+  private static final int SHORT_READ = 64 * 1024;
 
   private final Semaphore longReads = new Semaphore(LONG_READS, true);
   private final NameServer server;
@@ -184,7 +189,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     query.addRecord(base, Section.AUTHORITY);
     byte[] bytes = server.key().sign(query.toWire());
     TransferReader reader = TransferReader.ofIxfr(zone, base.getSerial());
-    if (!reader.take(pool.exchange(bytes, ANSWER_LIMIT))) {
+    if (!readIfShort(reader, bytes)) {
       reader = TransferReader.ofIxfr(zone, base.getSerial());
       longReads.acquire();
       try {
@@ -196,7 +201,33 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     return reader;
   }
 
-  /** An answer of several messages: asked again on a connection of its own. */
+  /** False if there is more than a batch changes, or named has begun and not got to the end. */
+  private boolean readIfShort(TransferReader reader, byte[] query)
+      throws IOException, InterruptedException {
+    AtomicInteger left = new AtomicInteger(SHORT_READ);
+    try {
+      pool.exchange(
+          query,
+          ANSWER_LIMIT,
+          part -> {
+            if (reader.take(part)) {
+              return true;
+            }
+            if (left.addAndGet(-Math.max(part.length, NamedConf.TRANSFER_MESSAGE)) <= 0) {
+              throw new IOException("too long");
+            }
+            return false;
+          });
+      return true;
+    } catch (IOException e) {
+      if (left.get() == SHORT_READ) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** A long answer: asked again on a connection of its own. */
   private void readWholeStream(TransferReader reader, byte[] query) throws IOException {
     IOException[] failure = new IOException[1];
     pool.stream(

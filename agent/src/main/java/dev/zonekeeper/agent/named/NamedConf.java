@@ -38,6 +38,13 @@ public final class NamedConf {
   /** What {@link NameServer#key} is called; a name that a user would not give a key. */
   public static final String AGENT_KEY = "zonekeeper-rndc";
 
+  /**
+   * Octets of records after which a primary member's named begins another message of a transfer. To
+   * compress the names in one takes it a time that grows with the square of their number, on a
+   * thread that does updates, too: at worst 1 ms with this, 90 ms with 65,535.
+   */
+  public static final int TRANSFER_MESSAGE = 4_096;
+
   private NamedConf() {}
 
   /**
@@ -202,17 +209,18 @@ public final class NamedConf {
 
   /**
    * Where only the agent connects, its connections may be idle as long as BIND allows: 120 s
-   * instead of 30 s. What a batch has changed is read in one message. named does not work far ahead
-   * of who reads a transfer. And loopback does not come and go.
+   * instead of 30 s. Transfers come in short messages, and named does not work far ahead of who
+   * reads them. And loopback does not come and go.
    */
   private static final String AGENT_ONLY_OPTIONS =
       """
         tcp-idle-timeout 1200;
-        transfer-message-size 65535;
+        transfer-message-size %d;
         tcp-send-buffer 65536;
         automatic-interface-scan no;
         interface-interval 0;
-      """;
+      """
+          .formatted(TRANSFER_MESSAGE);
 
   /**
    * {@code tcp-clients} is high because transfers keep connections; {@code update-quota} because

@@ -72,7 +72,18 @@ public final class DnsPool implements Exchanger, AutoCloseable {
     boolean accepts(byte[] message, byte[] answer);
   }
 
-  /** Octets of a transfer from this machine that may lie unread: two messages, not a hundred. */
+  /** Who reads an answer of several messages, on the thread that reads those of others, too. */
+  public interface Parts {
+    /**
+     * Takes the next; must not block.
+     *
+     * @return whether it was the last
+     * @throws IOException the rest is not wanted
+     */
+    boolean take(byte[] message) throws IOException;
+  }
+
+  /** Octets of a transfer from this machine that may lie unread; the kernel would allow MiB. */
   private static final int AHEAD = 128 * 1024;
 
   private final Supplier<List<InetSocketAddress>> places;
@@ -133,9 +144,28 @@ public final class DnsPool implements Exchanger, AutoCloseable {
   @Override
   public byte[] exchange(byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
     TcpFrames.requireFits(message);
-    PendingExchange pending = new PendingExchange(message);
+    return exchange(new PendingExchange(message, _ -> true), timeout);
+  }
+
+  /**
+   * The same for a short zone transfer, which is not worth a connection of its own.
+   *
+   * @throws IOException those of {@link #exchange(byte[], Duration)}, or what {@code parts} threw
+   */
+  public void exchange(byte[] query, Duration timeout, Parts parts)
+      throws IOException, InterruptedException {
+    TcpFrames.requireFits(query);
+    PendingExchange pending = new PendingExchange(query, parts);
+    exchange(pending, timeout);
+    if (pending.refusal().isPresent()) {
+      throw pending.refusal().get();
+    }
+  }
+
+  private byte[] exchange(PendingExchange pending, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     PooledConnection connection = admit(pending, deadline);
     connection.send(pending);
     try {
@@ -340,32 +370,34 @@ public final class DnsPool implements Exchanger, AutoCloseable {
     Optional<PendingExchange> pending;
     lock.lock();
     try {
-      pending = connection.take(DnsHeader.id(message));
-      afterTaking(connection);
+      pending = connection.hears(DnsHeader.id(message));
     } finally {
       lock.unlock();
     }
-    pending.ifPresent(exchange -> exchange.answer().complete(message));
+    if (pending.isPresent() && pending.get().endsWith(message)) {
+      leave(connection, pending.get(), pending.get().refusal().isPresent());
+      pending.get().answer().complete(message);
+    }
   }
 
   private void giveUp(PooledConnection connection, PendingExchange pending) {
+    leave(connection, pending, !pending.withdraw());
+  }
+
+  private void leave(PooledConnection connection, PendingExchange pending, boolean moreMayCome) {
     lock.lock();
     try {
       connection.forget(pending);
-      if (!pending.withdraw() && connections.remove(connection)) {
+      if (moreMayCome && connections.remove(connection)) {
         retired.add(connection);
       }
-      afterTaking(connection);
+      if (connection.isEmpty() && retired.contains(connection)) {
+        closeLocked(connection, "an answer on it was given up");
+      }
+      waiting.wakeOne();
     } finally {
       lock.unlock();
     }
-  }
-
-  private void afterTaking(PooledConnection connection) {
-    if (connection.isEmpty() && retired.contains(connection)) {
-      closeLocked(connection, "an answer on it did not come in time");
-    }
-    waiting.wakeOne();
   }
 
   private void ended(PooledConnection connection, String reason) {

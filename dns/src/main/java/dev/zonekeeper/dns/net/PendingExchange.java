@@ -1,5 +1,7 @@
 package dev.zonekeeper.dns.net;
 
+import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A message of a pool and the answer that is waited for. */
@@ -14,10 +16,13 @@ final class PendingExchange implements FrameWriter.Outgoing {
   private final byte[] message;
   private final int id;
   private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+  private final DnsPool.Parts parts;
   private Stage stage = Stage.WAITING;
+  private volatile IOException refusal;
 
-  PendingExchange(byte[] message) {
+  PendingExchange(byte[] message, DnsPool.Parts parts) {
     this.message = message;
+    this.parts = parts;
     this.id = DnsHeader.id(message);
   }
 
@@ -32,6 +37,23 @@ final class PendingExchange implements FrameWriter.Outgoing {
 
   CompletableFuture<byte[]> answer() {
     return answer;
+  }
+
+  /** Whether that message of the answer is the last that is wanted. */
+  boolean endsWith(byte[] part) {
+    try {
+      return parts.take(part);
+    } catch (IOException e) {
+      refusal = e;
+    } catch (RuntimeException e) { // or nobody would read this connection any more
+      refusal = new IOException(e);
+    }
+    return true;
+  }
+
+  /** Why the rest of the answer is not wanted, if so. */
+  Optional<IOException> refusal() {
+    return Optional.ofNullable(refusal);
   }
 
   @Override

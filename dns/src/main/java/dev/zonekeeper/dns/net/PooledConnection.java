@@ -86,9 +86,9 @@ final class PooledConnection {
     writer.offer(pending, () -> lastCameAlone);
   }
 
-  Optional<PendingExchange> take(int id) {
+  Optional<PendingExchange> hears(int id) {
     heardAt = System.nanoTime();
-    return Optional.ofNullable(inFlight.remove(id));
+    return Optional.ofNullable(inFlight.get(id));
   }
 
   void forget(PendingExchange pending) {

@@ -73,6 +73,45 @@ class DnsPoolTest {
   }
 
   @Test
+  void anAnswerOfSeveralMessagesIsReadOnAConnectionThatIsKept() throws Exception {
+    Set<ClientAddress> from = ConcurrentHashMap.newKeySet();
+    DnsPool pool = pool(inThreeMessages(from).address(), limits(1, 10), Optional.empty());
+
+    for (int time = 0; time < 2; time++) {
+      List<Integer> lengths = new ArrayList<>();
+      pool.exchange(query(1), LONG, part -> lengths.add(part.length) && lengths.size() == 3);
+      assertThat(lengths).containsExactly(21, 22, 23);
+    }
+
+    assertThat(from).hasSize(1);
+  }
+
+  @Test
+  void theRestOfOneThatIsNotWantedIsNobodysAnswer() throws Exception {
+    Set<ClientAddress> from = ConcurrentHashMap.newKeySet();
+    DnsPool pool = pool(inThreeMessages(from).address(), limits(1, 10), Optional.empty());
+    IOException enough = new IOException("enough");
+    DnsPool.Parts refuses =
+        _ -> {
+          throw enough;
+        };
+
+    assertThatThrownBy(() -> pool.exchange(query(1), LONG, refuses)).isSameAs(enough);
+
+    assertThat(pool.exchange(query(1), LONG)).hasSize(21);
+    assertThat(from).hasSize(2);
+  }
+
+  private DnsServer inThreeMessages(Set<ClientAddress> from) throws IOException {
+    return server((message, exchange) -> {
+      from.add(exchange.client());
+      for (int length = 21; length <= 23; length++) {
+        exchange.part(answer(query(DnsHeader.id(message), length)));
+      }
+    });
+  }
+
+  @Test
   void noConnectionHasTwoMessagesOfOneIdInFlight() throws Exception {
     ConcurrentLinkedQueue<ClientAddress> from = new ConcurrentLinkedQueue<>();
     CountDownLatch both = new CountDownLatch(2);
