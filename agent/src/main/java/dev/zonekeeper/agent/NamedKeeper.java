@@ -133,7 +133,7 @@ final class NamedKeeper {
    * Watches named until interrupted.
    *
    * @param fetchesNothing whether it is told of changes in vain
-   * @param isAsked whether clients' queries or transfers are at it
+   * @param isAsked whether queries or transfers are at it
    */
   void watch(BooleanSupplier fetchesNothing, BooleanSupplier isAsked) throws InterruptedException {
     ClockWatch clock = new ClockWatch(server.rndc()::reconfig);

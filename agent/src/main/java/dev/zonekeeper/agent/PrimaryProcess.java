@@ -281,7 +281,10 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     // Not anew: of its last decision only a part may have been carried out.
     threads.startOnce("election", () -> election.run(member));
     threads.start("lease-watch", lease::watch);
-    threads.start("named-watch", () -> named.watch(follow::isUnheeded, forQueries::isInUse));
+    threads.start(
+        "named-watch",
+        () ->
+            named.watch(follow::isUnheeded, () -> forQueries.isInUse() || parts.local().isInUse()));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);

@@ -13,8 +13,8 @@ import java.time.Duration;
  * @param updatesInFlight updates of a key in a zone on their way to named and back at a time, to
  *     become one there if they can; a sixth more of the zone and of the key, a third more of all
  *     zones together
- * @param queriesInFlight queries of one key, or address, at named at a time, and those of one zone
- *     on their way to the leader; a third more of all
+ * @param queriesInFlight queries for zones' SOA records of one key, or address, at named at a time,
+ *     and queries of one zone on their way to the leader; a third more of all
  * @param transfersInFlight zone transfers of one key at a time; a third more of all together
  * @param queue how many messages may wait for each of these three
  * @param queueBytes how many bytes those that wait may have, each

@@ -48,7 +48,7 @@ final class QueryPath {
     }
   }
 
-  private record AskerOfZone(Asker asker, Optional<Name> zone) {}
+  record AskerOfZone(Asker asker, Optional<Name> zone) {}
 
   private interface Try {
     Answer run() throws NotSentException, InterruptedException;
@@ -57,14 +57,9 @@ final class QueryPath {
   private final LeaderRoute route;
   private final Commits commits;
   private final ServedZones zones;
-  private final DnsPool named;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
-  private final Shares<Asker> atNamed;
-  private final LongAnswers longAnswers;
-
-  /** In the place of {@link #atNamed} where these are likely: one of an asker, two of all. */
-  private final Shares<Asker> forLongAnswers;
+  private final QueryLanes lanes;
 
   /** Metrics do not keep alive what they watch. */
   private final Crowd crowd;
@@ -96,20 +91,17 @@ final class QueryPath {
     this.route = route;
     this.commits = commits;
     this.zones = zones;
-    this.named = named;
     this.settings = settings;
     this.counters = counters;
     int most = settings.queriesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
-    this.atNamed = new Shares<>(most, waiting, waiting, bytes);
-    this.longAnswers = new LongAnswers(zones, nanoTime);
-    this.forLongAnswers = new Shares<>(1, 2, waiting, waiting, bytes);
+    this.lanes = new QueryLanes(named, zones, settings, nanoTime);
     this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.forwarded = new Shares<>(most, waiting, waiting, bytes);
-    this.crowd = atNamed.and(forLongAnswers);
+    this.crowd = lanes.crowd();
     counters.watch(crowd, GatewayCounters.Kind.QUERY);
   }
 
@@ -150,9 +142,8 @@ final class QueryPath {
   private Answer ask(byte[] message, Peek.Readable query, Asker asker, Leadership.Here view)
       throws NotSentException, InterruptedException {
     byte[] answer;
-    try (var _ = placeAtNamed(query, asker, message.length)) {
-      answer = named.exchange(message, settings.namedTimeout());
-      longAnswers.note(query, answer);
+    try {
+      answer = lanes.ask(message, query, asker);
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
@@ -173,18 +164,6 @@ final class QueryPath {
       octets.release(taken);
     }
     return new Answer.Relayed(answer);
-  }
-
-  private Shares<Asker>.Place placeAtNamed(Peek.Readable query, Asker asker, int length)
-      throws Admission.QueueFullException, InterruptedException {
-    if (!longAnswers.areLikely(query)) {
-      Shares<Asker>.Place place = atNamed.enter(asker, length);
-      if (!longAnswers.areLikely(query)) {
-        return place;
-      }
-      place.close(); // it may have waited behind the first of them, and thousands with it
-    }
-    return forLongAnswers.enter(asker, 1, length, settings.namedTimeout());
   }
 
   /** An alias may lead into another zone of ours, or to the SOA record of its own. */

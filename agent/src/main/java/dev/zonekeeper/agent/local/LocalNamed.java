@@ -95,6 +95,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     this.udp = new LoopbackUdp(pool.address(), 2, pool);
   }
 
+  /** Whether named has a question or a transfer of this one's to answer over TCP. */
+  public boolean isInUse() {
+    return pool.isInUse();
+  }
+
   /** A new signer each time: they are not for use by several threads at once. */
   private TSIG key() {
     return server.key().tsig();

@@ -25,7 +25,7 @@ public final class Busy {
    * Makes it.
    *
    * @param isReconfiguring whether named reads its configuration: thousands of keys take seconds
-   * @param isAsked whether clients' queries or transfers are at named
+   * @param isAsked whether queries or transfers are at named
    * @param processorTime what named has used since its start
    * @param nanoTime a clock that never goes back, in nanoseconds, like {@link System#nanoTime}
    */

@@ -135,7 +135,7 @@ class GatewayCrowdTest {
     Member standby = scene.standby(patient().withBounds(6, CLIENTS), leader);
     Client greedy = scene.tcp(standby);
     for (int id = 1; id <= 30; id++) {
-      greedy.send(Wire.query(id, Wire.ZONE, Type.TXT).toWire());
+      greedy.send(Wire.query(id, Wire.ZONE, Type.SOA).toWire());
     }
     await().until(() -> standby.clients.messagesInFlight() == 30 && leader.named.working() >= 6);
 

@@ -108,7 +108,7 @@ class GatewayQueryTest {
   void afterALongAnswerNamedGetsOneQueryOfAnAskerAboutThatZoneAtATimeButForItsSoa(boolean isCut)
       throws Exception {
     Member leader = scene.leader(patient());
-    Record large = Record.newRecord(HOST, Type.NULL, DClass.IN, 60, new byte[LongAnswers.LONG]);
+    Record large = Record.newRecord(HOST, Type.NULL, DClass.IN, 60, new byte[QueryLanes.LONG]);
     Semaphore answers = new Semaphore(1);
     leader.named.does((message, exchange) -> {
       if (Wire.parse(message).getQuestion().getType() == Type.NULL) {
@@ -134,6 +134,51 @@ class GatewayQueryTest {
     for (int i = 0; i < 10; i++) {
       assertThat(rcode(greedy.receive())).isEqualTo(Rcode.NOERROR);
     }
+  }
+
+  @Test
+  void namedGetsFewQueriesAtATimeAndAfterASlowAnswerOneForAWhile() throws Exception {
+    Member leader = scene.leader(patient());
+    Semaphore answers = new Semaphore(0);
+    leader.named.does((message, exchange) -> {
+      answers.acquire();
+      exchange.answer(answer(message));
+    });
+    Client greedy = scene.tcp(leader);
+    for (int id = 0; id < 10; id++) {
+      greedy.send(query(id, HOST, Type.A).toWire());
+    }
+    awaitAtNamed(QueryLanes.FEW, 10, leader, answers);
+
+    leader.takesItsTime(QueryLanes.SLOW);
+    answers.release();
+    greedy.receive();
+
+    // The two from before, and one in the lane for costly zones.
+    awaitAtNamed(QueryLanes.FEW, 9, leader, answers);
+    answers.release(9);
+    for (int i = 0; i < 9; i++) {
+      greedy.receive();
+    }
+    for (int id = 10; id < 20; id++) {
+      greedy.send(query(id, HOST, Type.A).toWire());
+    }
+    awaitAtNamed(1, 10, leader, answers);
+    answers.release(10);
+    for (int i = 0; i < 10; i++) {
+      greedy.receive();
+    }
+
+    leader.takesItsTime(QueryLanes.SLOW.multipliedBy(QueryLanes.REMEMBERED));
+    for (int id = 20; id < 30; id++) {
+      greedy.send(query(id, HOST, Type.A).toWire());
+    }
+    awaitAtNamed(QueryLanes.FEW, 10, leader, answers);
+    answers.release(10);
+  }
+
+  private static void awaitAtNamed(int there, int of, Member leader, Semaphore answers) {
+    await().until(() -> answers.getQueueLength() == there && leader.queued("query") == of - there);
   }
 
   @Test
@@ -279,8 +324,9 @@ class GatewayQueryTest {
     assertThat(rcode(client.ask(query(99, HOST, Type.A).toWire()))).isEqualTo(Rcode.NOERROR);
   }
 
-  @Test
-  void theQueriesOfOneKeyWaitAmongThemselves() throws Exception {
+  @ParameterizedTest(name = "for the zone's SOA record: {0}")
+  @ValueSource(booleans = {false, true})
+  void theQueriesOfOneKeyWaitAmongThemselves(boolean isSoa) throws Exception {
     Member leader = scene.leader(patient().withBounds(6, 100));
     leader.named.does((message, exchange) -> {
       if (Wire.parse(message).getQuestion().getType() == Type.A) {
@@ -289,11 +335,12 @@ class GatewayQueryTest {
     });
     Client greedy = scene.tcp(leader);
     for (int id = 0; id < 30; id++) {
-      greedy.send(Scene.signed(query(id, HOST, Type.TXT)));
+      greedy.send(Scene.signed(query(id, ZONE, isSoa ? Type.SOA : Type.TXT)));
     }
+    int most = isSoa ? 6 : QueryLanes.FEW;
     await()
-        .until(
-            () -> leader.clients.messagesInFlight() == 30 && leader.named.received().size() == 6);
+        .until(() ->
+            leader.clients.messagesInFlight() == 30 && leader.named.received().size() == most);
 
     byte[] answer = scene.tcp(leader).ask(Scene.signed(query(99, HOST, Type.A), Scene.OTHER_KEY));
 
@@ -313,7 +360,7 @@ class GatewayQueryTest {
     });
     Client greedy = scene.tcp(standby);
     for (int id = 0; id < 100; id++) {
-      greedy.send(Scene.signed(query(id, HOST, Type.TXT)));
+      greedy.send(Scene.signed(query(id, ZONE, Type.SOA)));
     }
     await().until(() -> standby.clients.messagesInFlight() == 100 && answers.getQueueLength() == 6);
     Client other = scene.tcp(standby);

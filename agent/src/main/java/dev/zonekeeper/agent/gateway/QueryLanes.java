@@ -1,0 +1,150 @@
+package dev.zonekeeper.agent.gateway;
+
+import dev.zonekeeper.agent.gateway.Admission.QueueFullException;
+import dev.zonekeeper.agent.gateway.QueryPath.Asker;
+import dev.zonekeeper.agent.gateway.QueryPath.AskerOfZone;
+import dev.zonekeeper.dns.Peek;
+import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+/**
+ * Takes queries to {@code named}, few at a time. One may take it a thousand times as long as
+ * another, on a thread that does updates, too, and no question shows that. So zones whose answers
+ * have lately been long or slow have a lane of their own. Thread-safe.
+ */
+final class QueryLanes {
+  /** Of one asker at a time; a third more of all. */
+  static final int FEW = 3;
+
+  /** Octets. An answer of that length takes some milliseconds at worst to compress. */
+  static final int LONG = 2_048;
+
+  static final Duration SLOW = Duration.ofMillis(50);
+
+  /** How long a long answer is remembered; a slow one at most. */
+  static final Duration LATELY = Duration.ofMinutes(10);
+
+  /** A slow one is for so many times what it took: the machine may have been to blame. */
+  static final int REMEMBERED = 200;
+
+  /** After a slow answer its place stays empty for twice the time, but no longer than this. */
+  private static final Duration LONGEST_REST = Duration.ofSeconds(2);
+
+  private final Exchanger named;
+  private final ServedZones zones;
+  private final Duration timeout;
+  private final LongSupplier nanoTime;
+  private final AtomicLong lastAnswerAt;
+  private final Map<Name, Long> costlyUntil = new ConcurrentHashMap<>();
+
+  /** For the SOA record of a zone, which secondaries ask for and which is never costly. */
+  private final Shares<Asker> wide;
+
+  private final Shares<Asker> usual;
+
+  /** Before {@link #costly}: one's queries about a zone wait among themselves. */
+  private final Shares<AskerOfZone> costlyOfAskers;
+
+  private final Shares<Name> costly;
+
+  QueryLanes(Exchanger named, ServedZones zones, GatewaySettings settings, LongSupplier nanoTime) {
+    this.named = named;
+    this.zones = zones;
+    this.timeout = settings.namedTimeout();
+    this.nanoTime = nanoTime;
+    this.lastAnswerAt = new AtomicLong(nanoTime.getAsLong());
+    int waiting = settings.queue();
+    long bytes = settings.queueBytes();
+    this.wide = new Shares<>(settings.queriesInFlight(), waiting, waiting, bytes);
+    this.usual = new Shares<>(FEW, waiting, waiting, bytes);
+    this.costlyOfAskers = new Shares<>(1, Integer.MAX_VALUE, waiting, waiting, bytes);
+    this.costly = new Shares<>(2, 2, waiting, waiting, bytes);
+  }
+
+  Crowd crowd() {
+    return wide.and(usual).and(Crowd.inTwoSteps(costlyOfAskers, costly));
+  }
+
+  /** Waits for a place, and returns named's answer. */
+  byte[] ask(byte[] message, Peek.Readable query, Asker asker)
+      throws QueueFullException, NotSentException, OutcomeUnknownException, InterruptedException {
+    Optional<Name> zone = zones.of(query.name());
+    if (query.type() == Type.SOA && zone.filter(query.name()::equals).isPresent()) {
+      try (var _ = wide.enter(asker, message.length)) {
+        return named.exchange(message, timeout);
+      }
+    }
+    Runnable leave = enter(zone, asker, message.length);
+    long sentAt = nanoTime.getAsLong();
+    try {
+      byte[] answer = named.exchange(message, timeout);
+      // One that is truncated may be empty, after all the work.
+      if (answer.length > LONG || Replies.isTruncated(answer)) {
+        remember(zone, LATELY.toNanos());
+      }
+      return answer;
+    } finally {
+      done(zone, sentAt, leave);
+    }
+  }
+
+  /** Returns what gives the place back. */
+  private Runnable enter(Optional<Name> zone, Asker asker, int octets)
+      throws QueueFullException, InterruptedException {
+    if (!isCostly(zone)) {
+      Shares<Asker>.Place place = usual.enter(asker, octets);
+      if (!isCostly(zone)) {
+        return place::close;
+      }
+      place.close(); // it may have waited behind the first of them, and thousands with it
+    }
+    var its = costlyOfAskers.enter(new AskerOfZone(asker, zone), 1, octets, timeout);
+    try {
+      Shares<Name>.Place place = costly.enter(zone.orElseThrow(), 1, octets, timeout);
+      return () -> {
+        place.close();
+        its.close();
+      };
+    } catch (QueueFullException | InterruptedException e) {
+      its.close();
+      throw e;
+    }
+  }
+
+  /** The time until the answer before it has come is that one's: it has only waited meanwhile. */
+  private void done(Optional<Name> zone, long sentAt, Runnable leave) {
+    long now = nanoTime.getAsLong();
+    long own = Math.min(now - sentAt, now - lastAnswerAt.getAndSet(now));
+    if (own < SLOW.toNanos()) {
+      leave.run();
+      return;
+    }
+    remember(zone, Math.min(REMEMBERED * own, LATELY.toNanos()));
+    long rest = Math.min(2 * (now - sentAt), LONGEST_REST.toNanos());
+    CompletableFuture.delayedExecutor(rest, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+        .execute(leave);
+  }
+
+  private void remember(Optional<Name> zone, long nanos) {
+    long until = nanoTime.getAsLong() + nanos;
+    zone.ifPresent(it -> costlyUntil.merge(it, until, (a, b) -> a - b > 0 ? a : b));
+  }
+
+  private boolean isCostly(Optional<Name> zone) {
+    long now = nanoTime.getAsLong();
+    return zone.map(it -> costlyUntil.computeIfPresent(it, (_, end) -> end - now > 0 ? end : null))
+        .isPresent();
+  }
+}
