@@ -7,9 +7,16 @@ final class FakeLeadership implements Leadership {
 
   private View view = new Nobody("the test has not chosen yet");
   private int waiting;
+  private boolean isOver;
 
   synchronized void is(View next) {
     view = next;
+    notifyAll();
+  }
+
+  /** What is held ends now: thousands that went on trying would starve the next test. */
+  synchronized void end() {
+    isOver = true;
     notifyAll();
   }
 
@@ -29,9 +36,12 @@ final class FakeLeadership implements Leadership {
     waiting++;
     try {
       long left = atMost.toNanos();
-      while (view.equals(seen) && left > 0) {
+      while (view.equals(seen) && left > 0 && !isOver) {
         wait(left / 1_000_000, (int) (left % 1_000_000));
         left = deadline - System.nanoTime();
+      }
+      if (isOver) {
+        throw new InterruptedException("the test is over");
       }
       return view;
     } finally {

@@ -119,6 +119,7 @@ final class Member implements AutoCloseable {
 
   @Override
   public void close() {
+    leadership.end();
     clients.close();
     peers.close();
     followers.close();
