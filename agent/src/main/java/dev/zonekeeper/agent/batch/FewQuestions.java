@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
@@ -19,6 +21,9 @@ final class FewQuestions implements NamedZones {
 
   private final NamedZones zones;
   private final Semaphore places;
+
+  /** Transfers are read in turn, a message of each: together they would hold up heartbeats. */
+  private final Lock reading = new ReentrantLock(true);
 
   FewQuestions(NamedZones zones, int atOnce) {
     this.places = new Semaphore(atOnce, true);
@@ -58,7 +63,16 @@ final class FewQuestions implements NamedZones {
 
   @Override
   public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
-    zones.transfer(zone, onMessage);
+    zones.transfer(
+        zone,
+        message -> {
+          reading.lock();
+          try {
+            onMessage.accept(message);
+          } finally {
+            reading.unlock();
+          }
+        });
   }
 
   private void takePlace() throws NotSentException, InterruptedException {

@@ -59,7 +59,7 @@ final class Touched {
 
   private boolean shows(Name asked, Name touched) {
     if (touched.equals(zone) || asked.equals(zone)) {
-      return touched.equals(asked);
+      return touched.equals(zone); // a DNAME there hides all (RFC 6672 section 2.4)
     }
     Name at = touched.isWild() ? new Name(touched, 1) : touched;
     return asked.subdomain(new Name(at, Math.max(0, at.labels() - zone.labels() - 1)));

@@ -116,9 +116,6 @@ final class TransferPath {
               }
               try (var turn = turns.take(key);
                   var _ = oldVersions.hold(query.name(), key, relay)) {
-                if (turn.hasWaited() && isGone(exchange)) {
-                  return Answer.notTaken("its client has hung up while it waited");
-                }
                 relay.turn = Optional.of(turn);
                 return relay(named, relay);
               }
@@ -153,10 +150,6 @@ final class TransferPath {
             return Answer.notTaken(why.getMessage());
           }
         });
-  }
-
-  private static boolean isGone(Exchange exchange) throws InterruptedException {
-    return exchange.tcp() && exchange.awaitEnd(Duration.ZERO) == Exchange.End.BY_CLIENT;
   }
 
   private record Place(BooleanSupplier mustEnd, Runnable leave) implements AutoCloseable {

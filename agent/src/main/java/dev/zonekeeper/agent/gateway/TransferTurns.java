@@ -45,9 +45,7 @@ final class TransferTurns {
   Turn take(Optional<Name> key) throws InterruptedException {
     Turn turn = new Turn(key, lines.compute(key, (_, line) -> Line.joined(line)));
     try {
-      long asked = nanoTime.getAsLong();
       turn.await();
-      turn.hasWaited = nanoTime.getAsLong() - asked >= PAUSE.toNanos();
       return turn;
     } catch (InterruptedException e) {
       turn.close();
@@ -60,7 +58,6 @@ final class TransferTurns {
     private final Optional<Name> key;
     private final Line line;
     private volatile Optional<Long> waitsSince = Optional.empty();
-    private boolean hasWaited;
     private long askedAt;
     private boolean outlasts;
 
@@ -70,11 +67,6 @@ final class TransferTurns {
     private Turn(Optional<Name> key, Line line) {
       this.key = key;
       this.line = line;
-    }
-
-    /** Whether others were in its way. */
-    boolean hasWaited() {
-      return hasWaited;
     }
 
     /** It waits for somebody else than named now. */

@@ -33,6 +33,13 @@ class TouchedTest {
     assertThat(touched.concerns(Set.of(WWW, ZONE))).isFalse();
   }
 
+  @Test
+  void the_apex_decides_about_all_names_for_it_may_have_a_dname() {
+    touched.add(Set.of(ZONE));
+
+    assertThat(touched.concerns(Set.of(WWW))).isTrue();
+  }
+
   /** A client must not fill the memory with names. */
   @Test
   void past_all_measure_every_name_counts_as_touched_until_all_is_committed() {

@@ -25,7 +25,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -204,32 +203,6 @@ class GatewayTransferTest {
     assertThat(leader.heldBack()).containsExactly("transfers: key " + KEY.name());
     await().until(() -> leader.commits.waiting() == 4);
     leader.commits.release();
-  }
-
-  @Test
-  void namedIsNotAskedForATransferWhoseClientHasHungUpWhileItWaited() throws Exception {
-    Member leader = scene.leader(patient());
-    CountDownLatch goOn = new CountDownLatch(1);
-    AtomicInteger asked = new AtomicInteger();
-    leader.named.does((message, exchange) -> {
-      asked.incrementAndGet();
-      goOn.await();
-      exchange.answer(answer(message, soa(5), address("a"), soa(5)));
-    });
-    for (int id = 1; id <= TransferTurns.OF_A_KEY; id++) {
-      scene.tcp(leader).send(signed(query(id, ZONE, Type.AXFR)));
-    }
-    await().until(() -> asked.get() == TransferTurns.OF_A_KEY);
-    Client gone = scene.tcp(leader);
-    gone.send(signed(query(9, ZONE, Type.AXFR)));
-    gone.close();
-    await().until(() -> leader.withAPlace("transfer") == TransferTurns.OF_A_KEY + 1);
-    leader.takesItsTime(Duration.ofSeconds(1));
-
-    goOn.countDown();
-
-    await().until(() -> leader.withAPlace("transfer") == 0);
-    assertThat(asked).hasValue(TransferTurns.OF_A_KEY);
   }
 
   /** Each takes a connection at the leader's peer port, which heartbeats need, too. */

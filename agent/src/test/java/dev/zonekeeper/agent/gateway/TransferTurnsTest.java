@@ -80,8 +80,6 @@ class TransferTurnsTest {
     now.addAndGet(TransferTurns.PAUSE.toNanos());
 
     await().until(next::isDone);
-    assertThat(next.get().hasWaited()).isTrue();
-    assertThat(first.hasWaited()).isFalse();
   }
 
   @Test
