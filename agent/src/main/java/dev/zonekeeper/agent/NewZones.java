@@ -203,7 +203,9 @@ final class NewZones {
       }
       SOARecord soa = parts.local().read(name, Optional.empty()).head();
       Optional<String> objection =
-          SoaUpdate.objection(soa).or(() -> ds.found().map(NewZones::aboutDs));
+          SoaUpdate.objection(soa)
+              .or(() -> ds.found().map(NewZones::aboutDs))
+              .or(limits::objectionIfSigned);
       if (objection.isPresent()) {
         refused.add(name, objection.get(), wish);
         continue;

@@ -9,17 +9,21 @@ import org.xbill.DNS.Type;
 
 /**
  * Finds, in a full transfer from BIND, what no update could have added to an unsigned zone, and
- * what would let later updates hold up other zones.
+ * what would let later updates or queries hold up other zones.
  */
 public final class SeedLimits {
   /** So many records may be left out when an update's extent is counted by questions. */
   static final int MOST_HIDDEN = 1_000;
+
+  /** With more, validators take a zone for unsigned (RFC 9276 appendix A). */
+  static final int MOST_ITERATIONS = 150;
 
   /** In an unsigned zone BIND leaves these, and DS, out of an answer for all types of a name. */
   private static final Set<Integer> HIDDEN =
       Set.of(Type.DNSKEY, Type.NSEC, Type.NSEC3, Type.NSEC3PARAM);
 
   private Optional<String> first = Optional.empty();
+  private int iterations;
   private int hidden;
   private Name last = Name.root;
   private int dsOfLast;
@@ -47,6 +51,9 @@ public final class SeedLimits {
             Optional.of(
                 "%s has records of more than %d unusual types".formatted(last, TypesAtNames.MOST));
       }
+      if (record.type() == Type.NSEC3PARAM && record.dataLength() >= 4) {
+        iterations = Math.max(iterations, Wire.u16(message, record.dataAt() + 2));
+      }
       hidden += HIDDEN.contains(record.type()) ? 1 : 0;
       dsOfLast += record.type() == Type.DS ? 1 : 0;
       lastIsDelegation |= record.type() == Type.NS;
@@ -64,7 +71,16 @@ public final class SeedLimits {
     return hidden + (lastIsDelegation ? 0 : dsOfLast);
   }
 
-  /** Why the zone cannot be taken, as far as it is known; empty if it can. */
+  /** Why it cannot be taken even if it is signed: one query could take BIND many seconds. */
+  public Optional<String> objectionIfSigned() {
+    return iterations > MOST_ITERATIONS
+        ? Optional.of(
+            "its NSEC3 has %d iterations, more than %d; sign it with none (RFC 9276)"
+                .formatted(iterations, MOST_ITERATIONS))
+        : Optional.empty();
+  }
+
+  /** Why an unsigned zone cannot be taken, as far as it is known; empty if it can. */
   public Optional<String> objection() {
     return first.or(() ->
         hiddenUntilNow() > MOST_HIDDEN

@@ -75,6 +75,16 @@ class SeedLimitsTest {
     assertThat(limits.objection().orElseThrow()).contains("APL record of more than 512 octets");
   }
 
+  @Test
+  void aSignedZoneHasNoMoreIterationsThanValidatorsTake() throws IOException {
+    take("@", "NSEC3PARAM 1 0 150 -");
+    assertThat(limits.objectionIfSigned()).isEmpty();
+
+    take("@", "NSEC3PARAM 1 0 151 -");
+
+    assertThat(limits.objectionIfSigned().orElseThrow()).contains("151 iterations");
+  }
+
   private void take(String owner, String record) throws IOException {
     String[] words = record.split(" ", 2);
     Message message = new Message();
