@@ -57,6 +57,18 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Test
+  void oneMessageOfAllTransfersIsReadAtATime() throws Exception {
+    NamedZones few = new FewQuestions(this, 3);
+    Callable<?> look =
+        () -> {
+          few.transfer(Name.root, _ -> answers.acquireUninterruptibly());
+          return few;
+        };
+
+    assertAskAtOnce(1, Collections.nCopies(10, look));
+  }
+
+  @Test
   void anUpdateThatAnotherLeaderOvertakesWhileItIsLookedAtDoesNotGoToNamed() throws Exception {
     AtomicBoolean isOvertaken = new AtomicBoolean();
     Progress progress =
@@ -129,5 +141,7 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public void transfer(Name zone, Consumer<byte[]> onMessage) {}
+  public void transfer(Name zone, Consumer<byte[]> onMessage) {
+    onMessage.accept(new byte[0]);
+  }
 }

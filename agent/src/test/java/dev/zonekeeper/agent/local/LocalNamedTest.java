@@ -10,6 +10,7 @@ import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
 import dev.zonekeeper.agent.named.ZoneWriter;
+import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.DnsPool;
 import java.nio.file.Path;
@@ -100,6 +101,26 @@ class LocalNamedTest {
     assertThat(textsAt("there")).isEqualTo(count);
     assertThat(textsAt("*")).isEqualTo(count);
     assertThat(local.soa(ZONE)).contains(before);
+  }
+
+  /** In one message, in several, and in more than are read on a connection that is kept. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 100, 450})
+  void changesAreReadWholeAndAZoneComesInShortMessages(int count) throws Exception {
+    List<Record> records = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      records.add(new TXTRecord(Name.fromString("n" + i, ZONE), DClass.IN, 60, "x".repeat(200)));
+    }
+    SOARecord before = local.soa(ZONE).orElseThrow();
+    SOARecord between = local.change(before, List.of(), records.subList(0, count / 2));
+    SOARecord after = local.change(between, List.of(), records.subList(count / 2, count));
+
+    var changes =
+        local.between(ZONE, new ZoneSerial(before.getSerial()), new ZoneSerial(after.getSerial()));
+
+    assertThat(changes.stream().flatMap(change -> change.added().stream()))
+        .containsExactlyInAnyOrderElementsOf(records);
+    local.transfer(ZONE, message -> assertThat(message).hasSizeLessThan(5_000));
   }
 
   private int textsAt(String label) throws Exception {
