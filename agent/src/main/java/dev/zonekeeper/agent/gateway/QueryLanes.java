@@ -42,12 +42,17 @@ final class QueryLanes {
   /** After a slow answer its place stays empty for twice the time, but no longer than this. */
   private static final Duration LONGEST_REST = Duration.ofSeconds(2);
 
+  /**
+   * {@code nsupdate} asks for SOA to find its zone: no long answer to others is to hold that up.
+   */
+  private record Kind(Name zone, boolean isForSoa) {}
+
   private final Exchanger named;
   private final ServedZones zones;
   private final Duration timeout;
   private final LongSupplier nanoTime;
   private final AtomicLong lastAnswerAt;
-  private final Map<Name, Long> costlyUntil = new ConcurrentHashMap<>();
+  private final Map<Kind, Long> costlyUntil = new ConcurrentHashMap<>();
 
   /** For the SOA record of a zone, which secondaries ask for and which is never costly. */
   private final Shares<Asker> wide;
@@ -86,33 +91,35 @@ final class QueryLanes {
         return named.exchange(message, timeout);
       }
     }
-    Runnable leave = enter(zone, asker, message.length);
+    Optional<Kind> kind = zone.map(it -> new Kind(it, query.type() == Type.SOA));
+    Runnable leave = enter(kind, asker, message.length);
     long sentAt = nanoTime.getAsLong();
     try {
       byte[] answer = named.exchange(message, timeout);
       // One that is truncated may be empty, after all the work.
       if (answer.length > LONG || Replies.isTruncated(answer)) {
-        remember(zone, LATELY.toNanos());
+        remember(kind, LATELY.toNanos());
       }
       return answer;
     } finally {
-      done(zone, sentAt, leave);
+      done(kind, sentAt, leave);
     }
   }
 
   /** Returns what gives the place back. */
-  private Runnable enter(Optional<Name> zone, Asker asker, int octets)
+  private Runnable enter(Optional<Kind> kind, Asker asker, int octets)
       throws QueueFullException, InterruptedException {
-    if (!isCostly(zone)) {
+    if (!isCostly(kind)) {
       Shares<Asker>.Place place = usual.enter(asker, octets);
-      if (!isCostly(zone)) {
+      if (!isCostly(kind)) {
         return place::close;
       }
       place.close(); // it may have waited behind the first of them, and thousands with it
     }
-    var its = costlyOfAskers.enter(new AskerOfZone(asker, zone), 1, octets, timeout);
+    Name zone = kind.orElseThrow().zone();
+    var its = costlyOfAskers.enter(new AskerOfZone(asker, Optional.of(zone)), 1, octets, timeout);
     try {
-      Shares<Name>.Place place = costly.enter(zone.orElseThrow(), 1, octets, timeout);
+      Shares<Name>.Place place = costly.enter(zone, 1, octets, timeout);
       return () -> {
         place.close();
         its.close();
@@ -124,27 +131,27 @@ final class QueryLanes {
   }
 
   /** The time until the answer before it has come is that one's: it has only waited meanwhile. */
-  private void done(Optional<Name> zone, long sentAt, Runnable leave) {
+  private void done(Optional<Kind> kind, long sentAt, Runnable leave) {
     long now = nanoTime.getAsLong();
     long own = Math.min(now - sentAt, now - lastAnswerAt.getAndSet(now));
     if (own < SLOW.toNanos()) {
       leave.run();
       return;
     }
-    remember(zone, Math.min(REMEMBERED * own, LATELY.toNanos()));
+    remember(kind, Math.min(REMEMBERED * own, LATELY.toNanos()));
     long rest = Math.min(2 * (now - sentAt), LONGEST_REST.toNanos());
     CompletableFuture.delayedExecutor(rest, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
         .execute(leave);
   }
 
-  private void remember(Optional<Name> zone, long nanos) {
+  private void remember(Optional<Kind> kind, long nanos) {
     long until = nanoTime.getAsLong() + nanos;
-    zone.ifPresent(it -> costlyUntil.merge(it, until, (a, b) -> a - b > 0 ? a : b));
+    kind.ifPresent(it -> costlyUntil.merge(it, until, (a, b) -> a - b > 0 ? a : b));
   }
 
-  private boolean isCostly(Optional<Name> zone) {
+  private boolean isCostly(Optional<Kind> kind) {
     long now = nanoTime.getAsLong();
-    return zone.map(it -> costlyUntil.computeIfPresent(it, (_, end) -> end - now > 0 ? end : null))
+    return kind.map(it -> costlyUntil.computeIfPresent(it, (_, end) -> end - now > 0 ? end : null))
         .isPresent();
   }
 }

@@ -29,6 +29,8 @@ final class QueryPath {
 
   private static final int MOST_UNANSWERED = 2;
 
+  private static final int MOST_OWNERS = 100;
+
   /** An answer with no more is not long: their number bounds what those take. */
   private static final int FEW_OCTETS = 512;
 
@@ -49,6 +51,13 @@ final class QueryPath {
   }
 
   record AskerOfZone(Asker asker, Optional<Name> zone) {}
+
+  /** A key of ours, or else a zone: addresses are to be had without end. */
+  private record Owner(Optional<Name> key, Optional<Name> zone) {
+    static Owner of(Asker asker, Optional<Name> zone) {
+      return new Owner(asker.key(), zone.filter(_ -> asker.key().isEmpty()));
+    }
+  }
 
   private interface Try {
     Answer run() throws NotSentException, InterruptedException;
@@ -76,6 +85,9 @@ final class QueryPath {
    * with the queries of everybody else.
    */
   private final Shares<Optional<Name>> forwarded;
+
+  /** Queries about a few costly zones wait at the leader, and take all of those meanwhile. */
+  private final Allowances<Owner> inAnyCase = new Allowances<>(1, MOST_OWNERS);
 
   /** For long answers that wait for a commit; a short question may have one of 64 KiB. */
   private final Semaphore octets = new Semaphore(ServerLimits.DEFAULT.inFlightBytes() / 4);
@@ -201,7 +213,8 @@ final class QueryPath {
     Duration atMost = settings.namedTimeout();
     try (var _ = ofAskersOfZones.enter(new AskerOfZone(asker, zone), 1, message.length, atMost);
         var _ = ofAskers.enter(asker, 1, message.length, atMost);
-        var _ = forwarded.enter(zone, 1, message.length, atMost)) {
+        var own = inAnyCase.take(Owner.of(asker, zone));
+        var _ = own.isHeld() ? null : forwarded.enter(zone, 1, message.length, atMost)) {
       answer = leader.exchange(message, settings.forwardTimeout());
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());

@@ -128,8 +128,10 @@ class GatewayQueryTest {
     await().until(() -> leader.queued("query") == 9 && answers.getQueueLength() == 1);
 
     byte[] soa = scene.tcp(leader).ask(query(12, new Name(HOST, 1), Type.SOA).toWire());
+    byte[] ofNsupdate = scene.tcp(leader).ask(query(13, HOST, Type.SOA).toWire());
 
     assertThat(rcode(soa)).isEqualTo(Rcode.NOERROR);
+    assertThat(rcode(ofNsupdate)).isEqualTo(Rcode.NOERROR);
     answers.release(10);
     for (int i = 0; i < 10; i++) {
       assertThat(rcode(greedy.receive())).isEqualTo(Rcode.NOERROR);
@@ -370,6 +372,27 @@ class GatewayQueryTest {
     answers.release(50);
 
     assertThat(rcode(other.receive())).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void aKeyHasAPlaceOfItsOwnOnTheWayToTheLeaderWhenOthersHaveTakenAll() throws Exception {
+    Member leader = scene.leader(patient());
+    Member standby = scene.standby(patient().withBounds(6, 100), leader);
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getQuestion().getType() == Type.A) {
+        exchange.answer(noError(message));
+      }
+    });
+    Client greedy = scene.tcp(standby);
+    for (int id = 0; id < 10; id++) {
+      greedy.send(query(id, ZONE, Type.SOA).toWire());
+      greedy.send(Scene.signed(query(10 + id, ZONE, Type.SOA)));
+    }
+    await().until(() -> leader.named.received().size() == 6 + 2);
+
+    byte[] answer = scene.tcp(standby).ask(Scene.signed(query(99, HOST, Type.A), Scene.OTHER_KEY));
+
+    assertThat(rcode(answer)).isEqualTo(Rcode.NOERROR);
   }
 
   private static void assertTruncated(byte[] bytes) {
