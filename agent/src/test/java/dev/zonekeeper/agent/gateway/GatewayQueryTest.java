@@ -139,51 +139,6 @@ class GatewayQueryTest {
   }
 
   @Test
-  void namedGetsFewQueriesAtATimeAndAfterASlowAnswerOneForAWhile() throws Exception {
-    Member leader = scene.leader(patient());
-    Semaphore answers = new Semaphore(0);
-    leader.named.does((message, exchange) -> {
-      answers.acquire();
-      exchange.answer(answer(message));
-    });
-    Client greedy = scene.tcp(leader);
-    for (int id = 0; id < 10; id++) {
-      greedy.send(query(id, HOST, Type.A).toWire());
-    }
-    awaitAtNamed(QueryLanes.FEW, 10, leader, answers);
-
-    leader.takesItsTime(QueryLanes.SLOW);
-    answers.release();
-    greedy.receive();
-
-    // The two from before, and one in the lane for costly zones.
-    awaitAtNamed(QueryLanes.FEW, 9, leader, answers);
-    answers.release(9);
-    for (int i = 0; i < 9; i++) {
-      greedy.receive();
-    }
-    for (int id = 10; id < 20; id++) {
-      greedy.send(query(id, HOST, Type.A).toWire());
-    }
-    awaitAtNamed(1, 10, leader, answers);
-    answers.release(10);
-    for (int i = 0; i < 10; i++) {
-      greedy.receive();
-    }
-
-    leader.takesItsTime(QueryLanes.SLOW.multipliedBy(QueryLanes.REMEMBERED));
-    for (int id = 20; id < 30; id++) {
-      greedy.send(query(id, HOST, Type.A).toWire());
-    }
-    awaitAtNamed(QueryLanes.FEW, 10, leader, answers);
-    answers.release(10);
-  }
-
-  private static void awaitAtNamed(int there, int of, Member leader, Semaphore answers) {
-    await().until(() -> answers.getQueueLength() == there && leader.queued("query") == of - there);
-  }
-
-  @Test
   void theAnswerForANameOfNoZoneOfOursDoesNotWait() throws Exception {
     Member leader = scene.leader(patient());
     leader.commits.hold();
@@ -367,11 +322,9 @@ class GatewayQueryTest {
     await().until(() -> standby.clients.messagesInFlight() == 100 && answers.getQueueLength() == 6);
     Client other = scene.tcp(standby);
     other.send(Scene.signed(query(999, HOST, Type.A), Scene.OTHER_KEY));
-    await().until(() -> standby.clients.messagesInFlight() == 101);
-
-    answers.release(50);
 
     assertThat(rcode(other.receive())).isEqualTo(Rcode.NOERROR);
+    answers.release(100);
   }
 
   @Test

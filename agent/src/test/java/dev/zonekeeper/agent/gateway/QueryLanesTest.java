@@ -1,0 +1,105 @@
+package dev.zonekeeper.agent.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.zonekeeper.dns.Peek;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+class QueryLanesTest {
+  private static final Name ONE = Name.fromConstantString("one.example.");
+  private static final Name OTHER = Name.fromConstantString("other.example.");
+  private static final int MANY = 10;
+
+  private final AtomicLong now = new AtomicLong();
+  private final Semaphore answers = new Semaphore(0, true);
+  private final QueryLanes lanes =
+      new QueryLanes(
+          (query, _) -> {
+            answers.acquire();
+            return query;
+          },
+          new ServedZones(() -> Set.of(ONE, OTHER)),
+          Scene.patient(),
+          now::get);
+
+  @Test
+  void namedGetsFewQueriesAtATimeAndOneForAWhileOfAZoneThatItWasSlowFor() throws Exception {
+    assertThat(atOnce(ONE)).isEqualTo(QueryLanes.FEW);
+
+    Future<?> slow = atNamed(ONE);
+    passes(QueryLanes.SLOW);
+    answer(slow);
+
+    assertThat(atOnce(ONE)).isEqualTo(1);
+    assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
+    passes(QueryLanes.SLOW.multipliedBy(QueryLanes.REMEMBERED));
+    assertThat(atOnce(ONE)).isEqualTo(QueryLanes.FEW);
+  }
+
+  @Test
+  void oneThatHasOnlyWaitedBehindItIsNotSlow() throws Exception {
+    Future<?> slow = atNamed(ONE);
+    Future<?> behind = atNamed(OTHER);
+    passes(QueryLanes.SLOW);
+
+    answer(slow);
+    answer(behind);
+
+    assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
+  }
+
+  /** How many of many named gets, once all places are free. */
+  private int atOnce(Name zone) throws Exception {
+    await().until(() -> lanes.crowd().inFlight() == 0);
+    List<Future<?>> all = new ArrayList<>();
+    for (int i = 0; i < MANY; i++) {
+      all.add(ask(zone));
+    }
+    int there =
+        await()
+            .until(
+                answers::getQueueLength,
+                n -> n > 0 && n == lanes.crowd().inFlight() && n + lanes.crowd().waiting() == MANY);
+    answers.release(MANY);
+    for (Future<?> one : all) {
+      one.get();
+    }
+    return there;
+  }
+
+  private Future<?> atNamed(Name zone) {
+    int before = answers.getQueueLength();
+    Future<?> asked = ask(zone);
+    await().until(() -> answers.getQueueLength() > before);
+    return asked;
+  }
+
+  private Future<?> ask(Name zone) {
+    byte[] query = Wire.query(1, zone, Type.A).toWire();
+    var asker = new QueryPath.Asker(Optional.empty(), Optional.empty());
+    var task = new FutureTask<>(() -> lanes.ask(query, (Peek.Readable) Peek.of(query), asker));
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  private void answer(Future<?> first) throws Exception {
+    answers.release();
+    first.get();
+  }
+
+  private void passes(Duration time) {
+    now.addAndGet(time.toNanos());
+  }
+}
