@@ -86,7 +86,7 @@ final class QueryPath {
    */
   private final Shares<Optional<Name>> forwarded;
 
-  /** Queries about a few costly zones wait at the leader, and take all of those meanwhile. */
+  /** Queries about a few costly zones wait at the leader, and fill {@link #forwarded}. */
   private final Allowances<Owner> inAnyCase = new Allowances<>(1, MOST_OWNERS);
 
   /** For long answers that wait for a commit; a short question may have one of 64 KiB. */
