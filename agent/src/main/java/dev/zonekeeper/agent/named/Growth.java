@@ -78,7 +78,7 @@ public final class Growth {
 
   /** Looks until interrupted. */
   public void watch() throws InterruptedException {
-    Rounds.make(this::look, LOOK_EVERY);
+    Rounds.make(zones, this::look, LOOK_EVERY);
   }
 
   void look() {

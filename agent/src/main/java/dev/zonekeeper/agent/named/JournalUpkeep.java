@@ -91,6 +91,7 @@ public final class JournalUpkeep {
   /** Goes on until interrupted. */
   public void run() throws InterruptedException {
     Rounds.make(
+        zones,
         () -> {
           if (server.isRunning()) {
             look();

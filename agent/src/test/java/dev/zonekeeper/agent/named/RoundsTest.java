@@ -8,8 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoundsTest {
   @ParameterizedTest
-  @CsvSource({"PT0.001S, PT1S", "PT0.05S, PT5S", "PT40S, PT30S"})
-  void aLongLookIsFollowedByALongRestButNotByAnHour(Duration look, Duration rest) {
-    assertThat(Rounds.restAfter(look, Duration.ofSeconds(1))).isEqualTo(rest);
+  @CsvSource({"1, PT1S", "500, PT1S", "2500, PT5S", "100000, PT30S"})
+  void aLookAtManyZonesIsFollowedByALongRestButNotByMinutes(int zones, Duration rest) {
+    assertThat(Rounds.restAfter(zones, Duration.ofSeconds(1))).isEqualTo(rest);
   }
 }
