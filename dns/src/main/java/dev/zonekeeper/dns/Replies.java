@@ -117,6 +117,15 @@ public final class Replies {
     return request.authentication(keys.get(), clock) instanceof Authentication.Genuine;
   }
 
+  /** How many records an answer has by its header, in all sections; 0 if it has no header. */
+  public static int records(byte[] answer) {
+    return answer.length < Wire.HEADER
+        ? 0
+        : Wire.u16(answer, Wire.ANSWERS_AT)
+            + Wire.u16(answer, Wire.AUTHORITY_AT)
+            + Wire.u16(answer, Wire.ADDITIONAL_AT);
+  }
+
   /** Whether an answer has the bit TC (RFC 1035 section 4.1.1). */
   public static boolean isTruncated(byte[] answer) {
     return answer.length >= Wire.HEADER && Wire.isTruncated(answer);

@@ -40,7 +40,7 @@ public final class Batches implements Updates {
   /** named drops updates past its quota, and what does not fit into its socket's buffer. */
   private static final int AT_NAMED = 64;
 
-  private static final int QUESTIONS = 32;
+  private static final int QUESTIONS = 12;
 
   /** In a line of their own: an update that is looked at stands in the other hundreds of times. */
   private static final int QUESTIONS_FOR_SOA = 8;
@@ -101,11 +101,16 @@ public final class Batches implements Updates {
     this.strangers = new Strangers(strangers, commits, replies);
     this.rights = rights;
     this.safeguards =
-        new Safeguards(new FewQuestions(zones, QUESTIONS), this.named, rights, replies, onRefused);
+        new Safeguards(
+            new FewQuestions(zones, QUESTIONS, System::nanoTime),
+            this.named,
+            rights,
+            replies,
+            onRefused);
     this.judge =
         new Judge(
             this::toNamed,
-            new FewQuestions(zones, QUESTIONS_FOR_SOA),
+            new FewQuestions(zones, QUESTIONS_FOR_SOA, System::nanoTime),
             safeguards,
             refusals,
             rewrites,

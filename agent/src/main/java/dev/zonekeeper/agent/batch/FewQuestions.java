@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.SlowAnswers;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,30 +10,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
 /**
  * Lets few questions be at {@code named} at a time; the others wait in turn. What does not fit into
- * named's socket is dropped, whoever's it is.
+ * named's socket is dropped, whoever's it is. Keys whose questions have lately been {@linkplain
+ * SlowAnswers slow} share one place.
  */
 final class FewQuestions implements NamedZones {
+  static final int OF_A_KEY = 2;
+
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
   private final NamedZones zones;
   private final Semaphore places;
+  private final PlacesOfKeys ofKeys = new PlacesOfKeys(OF_A_KEY, "names that are being looked at");
+  private final Semaphore ofCostlyKeys = new Semaphore(1, true);
+  private final SlowAnswers<Name> slow;
+  private final LongSupplier nanoTime;
 
   /** Transfers are read in turn, a message of each: together they would hold up heartbeats. */
   private final Lock reading = new ReentrantLock(true);
 
-  FewQuestions(NamedZones zones, int atOnce) {
+  FewQuestions(NamedZones zones, int atOnce, LongSupplier nanoTime) {
     this.places = new Semaphore(atOnce, true);
     this.zones = zones;
+    this.slow = new SlowAnswers<>(nanoTime);
+    this.nanoTime = nanoTime;
   }
 
   @Override
   public Optional<SOARecord> soa(Name zone) throws IOException, InterruptedException {
-    takePlace();
+    take(places);
     try {
       return zones.soa(zone);
     } finally {
@@ -43,11 +54,28 @@ final class FewQuestions implements NamedZones {
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type)
       throws IOException, InterruptedException {
-    takePlace();
+    take(places);
     try {
       return zones.at(zone, owner, type);
     } finally {
       places.release();
+    }
+  }
+
+  @Override
+  public Optional<byte[]> at(Name key, Name zone, Name owner, int type)
+      throws IOException, InterruptedException {
+    try (var _ = ofKeys.take(key, 1)) {
+      Semaphore lane = slow.isCostly(key) ? ofCostlyKeys : places;
+      take(lane);
+      long sentAt = nanoTime.getAsLong();
+      Optional<byte[]> answer = Optional.empty();
+      try {
+        answer = zones.at(zone, owner, type);
+        return answer;
+      } finally {
+        slow.done(key, sentAt, answer, lane::release);
+      }
     }
   }
 
@@ -75,7 +103,7 @@ final class FewQuestions implements NamedZones {
         });
   }
 
-  private void takePlace() throws NotSentException, InterruptedException {
+  private static void take(Semaphore places) throws NotSentException, InterruptedException {
     if (!places.tryAcquire(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NotSentException("named took no more questions for " + LONGEST_WAIT);
     }

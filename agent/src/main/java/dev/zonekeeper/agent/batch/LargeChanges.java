@@ -62,7 +62,7 @@ final class LargeChanges {
       return true; // whatever the zone has
     }
     UpdateExtent asked = UpdateExtent.of(update.message());
-    Questions questions = looks.questions(update.zone(), asked.names().size());
+    Questions questions = looks.questions(update, asked.names().size());
     if (questions.allAt(asked.names(), Type.ANY, asked::take) && asked.records() <= MOST) {
       return false;
     }
@@ -82,7 +82,7 @@ final class LargeChanges {
     }
     int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
     int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
-    Questions questions = looks.questions(updates.getFirst().zone(), lots);
+    Questions questions = looks.questions(updates.getFirst(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
       Optional<byte[]> answer = questions.allAt(name, Type.ANY);
@@ -99,7 +99,7 @@ final class LargeChanges {
     List<UpdateExtent> each = updates.stream().map(one -> UpdateExtent.of(one.message())).toList();
     Questions questions =
         looks.questions(
-            updates.getFirst().zone(), each.stream().mapToInt(one -> one.names().size()).sum());
+            updates.getFirst(), each.stream().mapToInt(one -> one.names().size()).sum());
     long records = 0;
     for (UpdateExtent one : each) {
       if (!questions.allAt(one.names(), Type.ANY, one::take)) {

@@ -71,11 +71,11 @@ final class LargeRrsets {
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
     Writer writer = Writer.of(updates);
     List<byte[]> messages = updates.stream().map(ClientUpdate::message).toList();
-    if (!isCounted(writer, nanos) && !drawsLarge(writer, messages)) {
+    if (!isCounted(writer, nanos) && !drawsLarge(updates.getFirst(), messages)) {
       return true;
     }
     RrsetCopies copies = new RrsetCopies(messages);
-    ask(writer.zone, copies).forEach(copies::assumeLargest);
+    ask(updates.getFirst(), copies).forEach(copies::assumeLargest);
     return take(writer, copies.octets());
   }
 
@@ -89,15 +89,15 @@ final class LargeRrsets {
     }
   }
 
-  private boolean drawsLarge(Writer writer, List<byte[]> messages)
+  private boolean drawsLarge(ClientUpdate first, List<byte[]> messages)
       throws IOException, InterruptedException {
     List<byte[]> drawn = messages.stream().filter(LargeRrsets::isDrawn).toList();
-    Name zone = writer.zone;
-    if (drawn.isEmpty() || !rights.has(writer.key, zone)) {
+    Name zone = first.zone();
+    if (drawn.isEmpty() || !rights.has(first.key().name(), zone)) {
       return false;
     }
     RrsetCopies copies = new RrsetCopies(drawn);
-    long transferred = transfer(zone, ask(zone, copies), copies);
+    long transferred = transfer(zone, ask(first, copies), copies);
     return copies.octets().now() > 0 || transferred > SMALL_ZONE;
   }
 
@@ -106,10 +106,11 @@ final class LargeRrsets {
   }
 
   /** Returns those of which named does not tell. */
-  private Set<Rrset> ask(Name zone, RrsetCopies copies) throws IOException, InterruptedException {
+  private Set<Rrset> ask(ClientUpdate first, RrsetCopies copies)
+      throws IOException, InterruptedException {
     Set<Rrset> hidden = new TreeSet<>();
     Set<Rrset> unasked = new TreeSet<>();
-    Questions questions = new Questions(zones, zone, copies.rrsets().size());
+    Questions questions = new Questions(zones, first, copies.rrsets().size());
     for (Rrset rrset : copies.rrsets()) {
       Optional<byte[]> answer = questions.at(rrset.owner(), rrset.type());
       if (answer.isEmpty() && questions.areTooDear()) {
@@ -118,7 +119,7 @@ final class LargeRrsets {
         hidden.add(rrset);
       }
     }
-    transfer(zone, unasked, copies);
+    transfer(first.zone(), unasked, copies);
     return hidden;
   }
 

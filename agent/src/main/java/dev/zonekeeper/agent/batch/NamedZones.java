@@ -17,6 +17,12 @@ public interface NamedZones {
    */
   Optional<byte[]> at(Name zone, Name owner, int type) throws IOException, InterruptedException;
 
+  /** The same for an update of that key, which may have to wait for its turn. */
+  default Optional<byte[]> at(Name key, Name zone, Name owner, int type)
+      throws IOException, InterruptedException {
+    return at(zone, owner, type);
+  }
+
   /** How large the zone is, roughly, in octets. */
   long octets(Name zone);
 

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.UpdateExtent;
 import java.io.IOException;
 import java.util.Collection;
@@ -20,17 +21,20 @@ final class Questions {
   private static final int CHEAP = 256 * OF_ONE;
 
   private final NamedZones zones;
+  private final Name key;
   private final Name zone;
 
   /** In octets: all questions, and the answers so far. */
   private long cost;
 
   /**
+   * @param update one of those for which they are asked
    * @param count how many are going to be asked
    */
-  Questions(NamedZones zones, Name zone, int count) {
+  Questions(NamedZones zones, ClientUpdate update, int count) {
     this.zones = zones;
-    this.zone = zone;
+    this.key = update.key().name();
+    this.zone = update.zone();
     this.cost = (long) count * OF_ONE;
   }
 
@@ -41,7 +45,7 @@ final class Questions {
 
   /** As {@link NamedZones#at}; also empty if they are too dear. */
   Optional<byte[]> at(Name owner, int type) throws IOException, InterruptedException {
-    Optional<byte[]> answer = areTooDear() ? Optional.empty() : zones.at(zone, owner, type);
+    Optional<byte[]> answer = areTooDear() ? Optional.empty() : zones.at(key, zone, owner, type);
     answer.ifPresent(octets -> cost += octets.length);
     return answer;
   }

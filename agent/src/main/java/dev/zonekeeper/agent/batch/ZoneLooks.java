@@ -66,8 +66,8 @@ final class ZoneLooks {
   }
 
   /** For so many. */
-  Questions questions(Name zone, int count) {
-    return new Questions(zones, zone, count);
+  Questions questions(ClientUpdate update, int count) {
+    return new Questions(zones, update, count);
   }
 
   /**
@@ -82,7 +82,7 @@ final class ZoneLooks {
       long arrived,
       Consumer<byte[]> onMessage)
       throws IOException, InterruptedException {
-    Questions questions = questions(update.zone(), names.size());
+    Questions questions = questions(update, names.size());
     if (!questions.allAt(names, type, onMessage)) {
       lookAtAll(update, questions, arrived, onMessage);
     }

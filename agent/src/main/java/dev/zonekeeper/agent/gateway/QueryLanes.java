@@ -9,20 +9,14 @@ import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /**
- * Takes queries to {@code named}, few at a time. One may take it a thousand times as long as
- * another, on a thread that does updates, too, and no question shows that. So zones whose answers
- * have lately been long or slow have a lane of their own. Thread-safe.
+ * Takes queries to {@code named}, few at a time. Zones whose answers have lately been long or
+ * {@linkplain SlowAnswers slow} have a lane of their own. Thread-safe.
  */
 final class QueryLanes {
   /** Of one asker at a time; a third more of all. */
@@ -30,17 +24,6 @@ final class QueryLanes {
 
   /** Octets. An answer of that length takes some milliseconds at worst to compress. */
   static final int LONG = 2_048;
-
-  static final Duration SLOW = Duration.ofMillis(50);
-
-  /** How long a long answer is remembered; a slow one at most. */
-  static final Duration LATELY = Duration.ofMinutes(10);
-
-  /** A slow one is for so many times what it took: the machine may have been to blame. */
-  static final int REMEMBERED = 200;
-
-  /** After a slow answer its place stays empty for twice the time, but no longer than this. */
-  private static final Duration LONGEST_REST = Duration.ofSeconds(2);
 
   /**
    * {@code nsupdate} asks for SOA to find its zone: no long answer to others is to hold that up.
@@ -51,8 +34,7 @@ final class QueryLanes {
   private final ServedZones zones;
   private final Duration timeout;
   private final LongSupplier nanoTime;
-  private final AtomicLong lastAnswerAt;
-  private final Map<Kind, Long> costlyUntil = new ConcurrentHashMap<>();
+  private final SlowAnswers<Optional<Kind>> slow;
 
   /** For the SOA record of a zone, which secondaries ask for and which is never costly. */
   private final Shares<Asker> wide;
@@ -69,7 +51,7 @@ final class QueryLanes {
     this.zones = zones;
     this.timeout = settings.namedTimeout();
     this.nanoTime = nanoTime;
-    this.lastAnswerAt = new AtomicLong(nanoTime.getAsLong());
+    this.slow = new SlowAnswers<>(nanoTime);
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     this.wide = new Shares<>(settings.queriesInFlight(), waiting, waiting, bytes);
@@ -94,15 +76,16 @@ final class QueryLanes {
     Optional<Kind> kind = zone.map(it -> new Kind(it, query.type() == Type.SOA));
     Runnable leave = enter(kind, asker, message.length);
     long sentAt = nanoTime.getAsLong();
+    Optional<byte[]> answer = Optional.empty();
     try {
-      byte[] answer = named.exchange(message, timeout);
+      answer = Optional.of(named.exchange(message, timeout));
       // One that is truncated may be empty, after all the work.
-      if (answer.length > LONG || Replies.isTruncated(answer)) {
-        remember(kind, LATELY.toNanos());
+      if (answer.get().length > LONG || Replies.isTruncated(answer.get())) {
+        slow.remember(kind, SlowAnswers.LATELY);
       }
-      return answer;
+      return answer.get();
     } finally {
-      done(kind, sentAt, leave);
+      slow.done(kind, sentAt, answer, leave);
     }
   }
 
@@ -130,28 +113,7 @@ final class QueryLanes {
     }
   }
 
-  /** The time until the answer before it has come is that one's: it has only waited meanwhile. */
-  private void done(Optional<Kind> kind, long sentAt, Runnable leave) {
-    long now = nanoTime.getAsLong();
-    long own = Math.min(now - sentAt, now - lastAnswerAt.getAndSet(now));
-    if (own < SLOW.toNanos()) {
-      leave.run();
-      return;
-    }
-    remember(kind, Math.min(REMEMBERED * own, LATELY.toNanos()));
-    long rest = Math.min(2 * (now - sentAt), LONGEST_REST.toNanos());
-    CompletableFuture.delayedExecutor(rest, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
-        .execute(leave);
-  }
-
-  private void remember(Optional<Kind> kind, long nanos) {
-    long until = nanoTime.getAsLong() + nanos;
-    kind.ifPresent(it -> costlyUntil.merge(it, until, (a, b) -> a - b > 0 ? a : b));
-  }
-
   private boolean isCostly(Optional<Kind> kind) {
-    long now = nanoTime.getAsLong();
-    return kind.map(it -> costlyUntil.computeIfPresent(it, (_, end) -> end - now > 0 ? end : null))
-        .isPresent();
+    return kind.isPresent() && slow.isCostly(kind);
   }
 }

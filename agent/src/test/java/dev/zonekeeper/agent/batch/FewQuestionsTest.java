@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.gateway.SlowAnswers;
 import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.agent.gateway.Updates.Station;
 import dev.zonekeeper.agent.named.Standstills;
@@ -19,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,10 +32,13 @@ import org.xbill.DNS.Update;
 
 class FewQuestionsTest extends WithBatches implements NamedZones {
   private final Semaphore answers = new Semaphore(0);
+  private final AtomicLong now = new AtomicLong();
+  private volatile boolean waitsOnlyForSoa;
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void updatesOfOneKeyInManyZonesAskFewQuestionsAtOnce(boolean hasRights) throws Exception {
+    waitsOnlyForSoa = true;
     Batches asking = asking(hasRights);
     List<Callable<?>> updates = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -50,15 +55,40 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
 
   @Test
   void ofAllKeysTogetherOnlySoManyAreAtNamed() throws Exception {
-    NamedZones few = new FewQuestions(this, 3);
+    NamedZones few = new FewQuestions(this, 3, now::get);
 
     assertAskAtOnce(3, Collections.nCopies(10, () -> few.soa(Name.root)));
     assertAskAtOnce(3, Collections.nCopies(10, () -> few.at(Name.root, Name.root, Type.A)));
   }
 
   @Test
+  void keysWhoseQuestionsHaveBeenSlowShareOnePlaceAndOthersKeepTheirs() throws Exception {
+    NamedZones few = new FewQuestions(this, 10, now::get);
+    Callable<?> one = question(few, "one.");
+    Callable<?> two = question(few, "two.");
+    Callable<?> other = question(few, "other.");
+    assertAskAtOnce(2 * FewQuestions.OF_A_KEY, List.of(one, one, one, two, two, two));
+
+    for (Callable<?> question : List.of(one, two)) {
+      answers.drainPermits();
+      FutureTask<?> slow = new FutureTask<>(question);
+      Thread.startVirtualThread(slow);
+      await().until(answers::hasQueuedThreads);
+      now.addAndGet(SlowAnswers.SLOW.toNanos());
+      answers.release();
+      slow.get();
+    }
+
+    assertAskAtOnce(1 + FewQuestions.OF_A_KEY, List.of(one, one, two, two, other, other, other));
+  }
+
+  private static Callable<?> question(NamedZones zones, String key) {
+    return () -> zones.at(Name.fromConstantString(key), Name.root, Name.root, Type.A);
+  }
+
+  @Test
   void oneMessageOfAllTransfersIsReadAtATime() throws Exception {
-    NamedZones few = new FewQuestions(this, 3);
+    NamedZones few = new FewQuestions(this, 3, now::get);
     Callable<?> look =
         () -> {
           few.transfer(Name.root, _ -> answers.acquireUninterruptibly());
@@ -131,7 +161,9 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
 
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type) throws InterruptedException {
-    answers.acquire();
+    if (!waitsOnlyForSoa) {
+      answers.acquire();
+    }
     return Optional.empty();
   }
 

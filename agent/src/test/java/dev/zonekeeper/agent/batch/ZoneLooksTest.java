@@ -26,7 +26,7 @@ class ZoneLooksTest {
   }
 
   private void lookFor(ClientUpdate update, Consumer<byte[]> onMessage) throws Exception {
-    looks.lookAtAll(update, looks.questions(update.zone(), 0), ++now, onMessage);
+    looks.lookAtAll(update, looks.questions(update, 0), ++now, onMessage);
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.dns.Peek;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
 class QueryLanesTest {
@@ -24,11 +26,14 @@ class QueryLanesTest {
 
   private final AtomicLong now = new AtomicLong();
   private final Semaphore answers = new Semaphore(0, true);
+  private volatile int records = SlowAnswers.PLAIN + 1;
   private final QueryLanes lanes =
       new QueryLanes(
           (query, _) -> {
             answers.acquire();
-            return query;
+            Record[] all = new Record[records];
+            Arrays.setAll(all, i -> Wire.address("ns" + i));
+            return Wire.answer(query, all);
           },
           new ServedZones(() -> Set.of(ONE, OTHER)),
           Scene.patient(),
@@ -39,12 +44,12 @@ class QueryLanesTest {
     assertThat(atOnce(ONE)).isEqualTo(QueryLanes.FEW);
 
     Future<?> slow = atNamed(ONE);
-    passes(QueryLanes.SLOW);
+    passes(SlowAnswers.SLOW);
     answer(slow);
 
     assertThat(atOnce(ONE)).isEqualTo(1);
     assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
-    passes(QueryLanes.SLOW.multipliedBy(QueryLanes.REMEMBERED));
+    passes(SlowAnswers.SLOW.multipliedBy(SlowAnswers.REMEMBERED));
     assertThat(atOnce(ONE)).isEqualTo(QueryLanes.FEW);
   }
 
@@ -52,12 +57,28 @@ class QueryLanesTest {
   void oneThatHasOnlyWaitedBehindItIsNotSlow() throws Exception {
     Future<?> slow = atNamed(ONE);
     Future<?> behind = atNamed(OTHER);
-    passes(QueryLanes.SLOW);
+    passes(SlowAnswers.SLOW);
 
     answer(slow);
     answer(behind);
 
     assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
+  }
+
+  /** As the one by which nsupdate finds its zone. */
+  @Test
+  void anAnswerWithFewRecordsIsNotToBlameThoughItsThreadWakesFirst() throws Exception {
+    Future<?> plain = atNamed(OTHER);
+    Future<?> slow = atNamed(ONE);
+    passes(SlowAnswers.SLOW);
+
+    records = SlowAnswers.PLAIN;
+    answer(plain);
+    records = SlowAnswers.PLAIN + 1;
+    answer(slow);
+
+    assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
+    assertThat(atOnce(ONE)).isEqualTo(1);
   }
 
   /** How many of many named gets, once all places are free. */
