@@ -4,7 +4,9 @@ import dev.zonekeeper.agent.gateway.SlowAnswers;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -26,7 +28,7 @@ final class FewQuestions implements NamedZones {
 
   private final NamedZones zones;
   private final Semaphore places;
-  private final PlacesOfKeys ofKeys = new PlacesOfKeys(OF_A_KEY, "names that are being looked at");
+  private final Map<Name, Semaphore> ofKeys = new ConcurrentHashMap<>();
   private final Semaphore ofCostlyKeys = new Semaphore(1, true);
   private final SlowAnswers<Name> slow;
   private final LongSupplier nanoTime;
@@ -43,7 +45,7 @@ final class FewQuestions implements NamedZones {
 
   @Override
   public Optional<SOARecord> soa(Name zone) throws IOException, InterruptedException {
-    take(places);
+    takePlace();
     try {
       return zones.soa(zone);
     } finally {
@@ -54,7 +56,7 @@ final class FewQuestions implements NamedZones {
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type)
       throws IOException, InterruptedException {
-    take(places);
+    takePlace();
     try {
       return zones.at(zone, owner, type);
     } finally {
@@ -63,11 +65,18 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
-  public Optional<byte[]> at(Name key, Name zone, Name owner, int type)
+  public Optional<byte[]> at(Name key, Name zone, Name owner, int type, Duration patience)
       throws IOException, InterruptedException {
-    try (var _ = ofKeys.take(key, 1)) {
+    long deadline = nanoTime.getAsLong() + patience.toNanos();
+    Semaphore own = ofKeys.computeIfAbsent(key, _ -> new Semaphore(OF_A_KEY, true));
+    if (!own.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+      return Optional.empty();
+    }
+    try {
       Semaphore lane = slow.isCostly(key) ? ofCostlyKeys : places;
-      take(lane);
+      if (!lane.tryAcquire(deadline - nanoTime.getAsLong(), TimeUnit.NANOSECONDS)) {
+        return Optional.empty();
+      }
       long sentAt = nanoTime.getAsLong();
       Optional<byte[]> answer = Optional.empty();
       try {
@@ -76,6 +85,8 @@ final class FewQuestions implements NamedZones {
       } finally {
         slow.done(key, sentAt, answer, lane::release);
       }
+    } finally {
+      own.release();
     }
   }
 
@@ -103,7 +114,7 @@ final class FewQuestions implements NamedZones {
         });
   }
 
-  private static void take(Semaphore places) throws NotSentException, InterruptedException {
+  private void takePlace() throws NotSentException, InterruptedException {
     if (!places.tryAcquire(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NotSentException("named took no more questions for " + LONGEST_WAIT);
     }

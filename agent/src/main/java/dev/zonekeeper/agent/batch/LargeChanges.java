@@ -93,6 +93,12 @@ final class LargeChanges {
     return true;
   }
 
+  /** Whether {@link #changeFewTogether} holds of them whatever the zone has. */
+  boolean needNoLook(List<ClientUpdate> updates) {
+    return !looks.mayFindLongRecords(updates.getFirst().zone())
+        && updates.stream().mapToInt(ClientUpdate::mostChanged).sum() <= MOST;
+  }
+
   /** No sample would do: a few names can have what counts as thousands. */
   private boolean areSeenToChangeFew(List<ClientUpdate> updates)
       throws IOException, InterruptedException {

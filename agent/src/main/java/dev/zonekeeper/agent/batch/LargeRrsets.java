@@ -71,6 +71,9 @@ final class LargeRrsets {
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
     Writer writer = Writer.of(updates);
     List<byte[]> messages = updates.stream().map(ClientUpdate::message).toList();
+    if (!rights.has(writer.key, writer.zone)) {
+      return true;
+    }
     if (!isCounted(writer, nanos) && !drawsLarge(updates.getFirst(), messages)) {
       return true;
     }
@@ -93,7 +96,7 @@ final class LargeRrsets {
       throws IOException, InterruptedException {
     List<byte[]> drawn = messages.stream().filter(LargeRrsets::isDrawn).toList();
     Name zone = first.zone();
-    if (drawn.isEmpty() || !rights.has(first.key().name(), zone)) {
+    if (drawn.isEmpty()) {
       return false;
     }
     RrsetCopies copies = new RrsetCopies(drawn);
@@ -110,7 +113,7 @@ final class LargeRrsets {
       throws IOException, InterruptedException {
     Set<Rrset> hidden = new TreeSet<>();
     Set<Rrset> unasked = new TreeSet<>();
-    Questions questions = new Questions(zones, first, copies.rrsets().size());
+    Questions questions = new Questions(zones, first, copies.rrsets().size(), System::nanoTime);
     for (Rrset rrset : copies.rrsets()) {
       Optional<byte[]> answer = questions.at(rrset.owner(), rrset.type());
       if (answer.isEmpty() && questions.areTooDear()) {

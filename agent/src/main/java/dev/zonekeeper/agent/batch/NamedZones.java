@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.xbill.DNS.Name;
@@ -17,8 +18,12 @@ public interface NamedZones {
    */
   Optional<byte[]> at(Name zone, Name owner, int type) throws IOException, InterruptedException;
 
-  /** The same for an update of that key, which may have to wait for its turn. */
-  default Optional<byte[]> at(Name key, Name zone, Name owner, int type)
+  /**
+   * The same for an update of that key; also empty if its turn has not come.
+   *
+   * @param patience for how long it waits for that
+   */
+  default Optional<byte[]> at(Name key, Name zone, Name owner, int type, Duration patience)
       throws IOException, InterruptedException {
     return at(zone, owner, type);
   }

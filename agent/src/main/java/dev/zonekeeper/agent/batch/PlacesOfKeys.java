@@ -43,15 +43,10 @@ final class PlacesOfKeys {
 
   /** Waits for so many; for none it does not wait, whoever else does. */
   Place take(ClientUpdate update, int count) throws NotSentException, InterruptedException {
-    return take(update.key().name(), count);
-  }
-
-  /** The same, by the key's name. */
-  Place take(Name key, int count) throws NotSentException, InterruptedException {
     if (count == 0) {
       return Place.NONE;
     }
-    Semaphore own = places.computeIfAbsent(key, _ -> new Semaphore(each, true));
+    Semaphore own = places.computeIfAbsent(update.key().name(), _ -> new Semaphore(each, true));
     if (!own.tryAcquire(count, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new NotSentException("the key has too many " + what);
     }

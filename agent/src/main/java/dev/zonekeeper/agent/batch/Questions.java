@@ -1,11 +1,14 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.gateway.SlowAnswers;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.UpdateExtent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
@@ -20,32 +23,54 @@ final class Questions {
   /** However small the zone is. */
   private static final int CHEAP = 256 * OF_ONE;
 
+  /** What slow ones may take together, however small the zone is. */
+  static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  /** And more for each octet of it: what a transfer takes. */
+  private static final Duration OF_AN_OCTET = Duration.ofNanos(100);
+
   private final NamedZones zones;
+  private final LongSupplier nanoTime;
   private final Name key;
   private final Name zone;
+  private final Duration patience;
 
   /** In octets: all questions, and the answers so far. */
   private long cost;
+
+  /** What those have taken that were slow, or had to wait for their turn. */
+  private Duration waited = Duration.ZERO;
 
   /**
    * @param update one of those for which they are asked
    * @param count how many are going to be asked
    */
-  Questions(NamedZones zones, ClientUpdate update, int count) {
+  Questions(NamedZones zones, ClientUpdate update, int count, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.zones = zones;
     this.key = update.key().name();
     this.zone = update.zone();
+    this.patience =
+        count == 0 ? PATIENCE : PATIENCE.plus(OF_AN_OCTET.multipliedBy(zones.octets(zone)));
     this.cost = (long) count * OF_ONE;
   }
 
   /** Whether a transfer is the cheaper way. No more are asked then. */
   boolean areTooDear() {
-    return cost > CHEAP && cost > zones.octets(zone);
+    return (cost > CHEAP && cost > zones.octets(zone)) || waited.compareTo(patience) >= 0;
   }
 
   /** As {@link NamedZones#at}; also empty if they are too dear. */
   Optional<byte[]> at(Name owner, int type) throws IOException, InterruptedException {
-    Optional<byte[]> answer = areTooDear() ? Optional.empty() : zones.at(key, zone, owner, type);
+    if (areTooDear()) {
+      return Optional.empty();
+    }
+    long begun = nanoTime.getAsLong();
+    Optional<byte[]> answer = zones.at(key, zone, owner, type, patience);
+    Duration took = Duration.ofNanos(nanoTime.getAsLong() - begun);
+    if (took.compareTo(SlowAnswers.SLOW) >= 0) {
+      waited = waited.plus(took);
+    }
     answer.ifPresent(octets -> cost += octets.length);
     return answer;
   }

@@ -213,7 +213,7 @@ final class Safeguards {
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);
       return updates.stream().noneMatch(doubts::mayUndo)
-          && (hasRights(first) || !zones.hasLongRecords(first.zone()))
+          && (hasRights(first) || largeChanges.needNoLook(updates))
           && !policy.isTooMuch(updates)
           && largeChanges.changeFewTogether(updates)
           && (!ds.isConcerned() || hasRights(first))

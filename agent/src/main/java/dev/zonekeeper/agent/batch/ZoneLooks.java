@@ -67,7 +67,7 @@ final class ZoneLooks {
 
   /** For so many. */
   Questions questions(ClientUpdate update, int count) {
-    return new Questions(zones, update, count);
+    return new Questions(zones, update, count, nanoTime);
   }
 
   /**

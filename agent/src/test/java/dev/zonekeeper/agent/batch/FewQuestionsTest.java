@@ -82,8 +82,30 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
     assertAskAtOnce(1 + FewQuestions.OF_A_KEY, List.of(one, one, two, two, other, other, other));
   }
 
+  /** All updates of its zone would wait with it. */
+  @Test
+  void aQuestionWhoseTurnDoesNotComeIsNotAsked() throws Exception {
+    NamedZones full = new FewQuestions(this, 0, now::get);
+
+    assertThat(full.at(Name.root, Name.root, Name.root, Type.A, Duration.ofMillis(1))).isEmpty();
+  }
+
+  @Test
+  void afterASecondOfSlowQuestionsATransferIsCheaper() throws Exception {
+    waitsOnlyForSoa = true;
+    long half = Questions.PATIENCE.toNanos() / 2;
+    Questions questions =
+        new Questions(this, Updates.read(Updates.deleting("a")), 3, () -> now.addAndGet(half));
+
+    var _ = questions.at(Name.root, Type.A);
+    assertThat(questions.areTooDear()).isFalse();
+    var _ = questions.at(Name.root, Type.A);
+    assertThat(questions.areTooDear()).isTrue();
+  }
+
   private static Callable<?> question(NamedZones zones, String key) {
-    return () -> zones.at(Name.fromConstantString(key), Name.root, Name.root, Type.A);
+    Name name = Name.fromConstantString(key);
+    return () -> zones.at(name, Name.root, Name.root, Type.A, Duration.ofMinutes(1));
   }
 
   @Test

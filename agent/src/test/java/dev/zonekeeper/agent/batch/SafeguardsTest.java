@@ -30,6 +30,7 @@ class SafeguardsTest {
   private static final int UNUSUAL = 65_001;
 
   private int rules;
+  private boolean hasRights = true;
   private final Soa zone = new Soa();
   private final Semaphore answers = new Semaphore(0);
   private final Doubts doubts =
@@ -44,7 +45,7 @@ class SafeguardsTest {
           new Rights() {
             @Override
             public boolean has(Name key, Name ofZone) {
-              return true;
+              return hasRights;
             }
 
             @Override
@@ -80,6 +81,19 @@ class SafeguardsTest {
 
     assertThat(safeguards.mayGoTogether(deletions)).isFalse();
     assertThat(safeguards.mayGoTogether(deletions.subList(0, 4))).isTrue();
+  }
+
+  /** The zone's other updates would wait for the answers. */
+  @Test
+  void nothing_is_asked_for_a_key_without_rights_in_the_zone() throws Exception {
+    List<ClientUpdate> deletions =
+        IntStream.range(0, 8).mapToObj(i -> Updates.read(Updates.deleting("h" + i))).toList();
+    hasRights = false;
+
+    assertThat(safeguards.mayGoTogether(deletions)).isFalse();
+    assertThat(safeguards.refusal(deletions.getFirst())).isEmpty();
+
+    assertThat(zone.questions() + zone.transfers()).isZero();
   }
 
   @Test
