@@ -117,13 +117,15 @@ public final class Replies {
     return request.authentication(keys.get(), clock) instanceof Authentication.Genuine;
   }
 
-  /** How many records an answer has by its header, in all sections; 0 if it has no header. */
-  public static int records(byte[] answer) {
+  /**
+   * How many records an answer has by its header; 0 if it has none.
+   *
+   * @param sections each one of {@link org.xbill.DNS.Section}
+   */
+  public static int records(byte[] answer, int... sections) {
     return answer.length < Wire.HEADER
         ? 0
-        : Wire.u16(answer, Wire.ANSWERS_AT)
-            + Wire.u16(answer, Wire.AUTHORITY_AT)
-            + Wire.u16(answer, Wire.ADDITIONAL_AT);
+        : Arrays.stream(sections).map(one -> Wire.u16(answer, Wire.QUESTIONS_AT + 2 * one)).sum();
   }
 
   /** Whether an answer has the bit TC (RFC 1035 section 4.1.1). */

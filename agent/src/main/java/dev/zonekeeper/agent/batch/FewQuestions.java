@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.agent.gateway.SlowAnswers;
+import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
 
 /**
  * Lets few questions be at {@code named} at a time; the others wait in turn. What does not fit into
@@ -39,7 +41,7 @@ final class FewQuestions implements NamedZones {
   FewQuestions(NamedZones zones, int atOnce, LongSupplier nanoTime) {
     this.places = new Semaphore(atOnce, true);
     this.zones = zones;
-    this.slow = new SlowAnswers<>(nanoTime);
+    this.slow = new SlowAnswers<>(FewQuestions::isPlain, nanoTime);
     this.nanoTime = nanoTime;
   }
 
@@ -112,6 +114,15 @@ final class FewQuestions implements NamedZones {
             reading.unlock();
           }
         });
+  }
+
+  /**
+   * Referrals are what is costly, by the lookups of their name servers. An answer without even an
+   * SOA record stands for a long one about a name that is not there, which may have been such.
+   */
+  static boolean isPlain(byte[] answer) {
+    return Replies.records(answer, Section.AUTHORITY) <= SlowAnswers.PLAIN
+        && Replies.records(answer, Section.ANSWER, Section.AUTHORITY) > 0;
   }
 
   private void takePlace() throws NotSentException, InterruptedException {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
@@ -51,7 +52,7 @@ final class QueryLanes {
     this.zones = zones;
     this.timeout = settings.namedTimeout();
     this.nanoTime = nanoTime;
-    this.slow = new SlowAnswers<>(nanoTime);
+    this.slow = new SlowAnswers<>(QueryLanes::isPlain, nanoTime);
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     this.wide = new Shares<>(settings.queriesInFlight(), waiting, waiting, bytes);
@@ -111,6 +112,11 @@ final class QueryLanes {
       its.close();
       throw e;
     }
+  }
+
+  private static boolean isPlain(byte[] answer) {
+    int records = Replies.records(answer, Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL);
+    return records <= SlowAnswers.PLAIN && !Replies.isTruncated(answer);
   }
 
   private boolean isCostly(Optional<Kind> kind) {

@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.gateway;
 
-import dev.zonekeeper.dns.Replies;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Remembers whose questions {@code named} has lately been slow to answer. One may take it a
@@ -30,20 +30,24 @@ public final class SlowAnswers<K> {
   /** For how long anything is remembered at most. */
   static final Duration LATELY = Duration.ofMinutes(10);
 
-  /**
-   * An answer with so many records, OPT and TSIG among them, has taken a lookup or two. If it is
-   * late it has waited behind something else.
-   */
+  /** To find so many records takes a few lookups. */
   public static final int PLAIN = 4;
 
   private static final Duration LONGEST_REST = Duration.ofSeconds(2);
 
+  private final Predicate<byte[]> isPlain;
   private final LongSupplier nanoTime;
   private final AtomicLong lastSlowAt;
   private final Map<K, Long> costlyUntil = new ConcurrentHashMap<>();
 
-  /** Makes it, with a clock like {@link System#nanoTime}. */
-  public SlowAnswers(LongSupplier nanoTime) {
+  /**
+   * Makes it.
+   *
+   * @param isPlain of an answer: if it is late, it has waited behind something else
+   * @param nanoTime like {@link System#nanoTime}
+   */
+  public SlowAnswers(Predicate<byte[]> isPlain, LongSupplier nanoTime) {
+    this.isPlain = isPlain;
     this.nanoTime = nanoTime;
     this.lastSlowAt = new AtomicLong(nanoTime.getAsLong());
   }
@@ -67,7 +71,7 @@ public final class SlowAnswers<K> {
     long now = nanoTime.getAsLong();
     long took = now - sentAt;
     long own =
-        took < SLOW.toNanos() || answer.filter(SlowAnswers::isPlain).isPresent()
+        took < SLOW.toNanos() || answer.filter(isPlain).isPresent()
             ? 0
             : Math.min(took, now - lastSlowAt.getAndSet(now));
     if (own < SLOW.toNanos()) {
@@ -83,9 +87,5 @@ public final class SlowAnswers<K> {
   void remember(K whose, Duration time) {
     long until = nanoTime.getAsLong() + Math.min(time.toNanos(), LATELY.toNanos());
     costlyUntil.merge(whose, until, (a, b) -> a - b > 0 ? a : b);
-  }
-
-  private static boolean isPlain(byte[] answer) {
-    return !Replies.isTruncated(answer) && Replies.records(answer) <= PLAIN;
   }
 }

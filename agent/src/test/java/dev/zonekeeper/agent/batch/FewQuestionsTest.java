@@ -8,6 +8,7 @@ import dev.zonekeeper.agent.gateway.SlowAnswers;
 import dev.zonekeeper.agent.gateway.Updates.Progress;
 import dev.zonekeeper.agent.gateway.Updates.Station;
 import dev.zonekeeper.agent.named.Standstills;
+import dev.zonekeeper.dns.Question;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Clock;
@@ -25,8 +26,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
@@ -80,6 +85,22 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
     }
 
     assertAskAtOnce(1 + FewQuestions.OF_A_KEY, List.of(one, one, two, two, other, other, other));
+  }
+
+  /** Else a key is blamed that has waited behind another's large update. */
+  @Test
+  void onlyWhatMayHaveBeenAReferralIsToBlame() {
+    assertThat(FewQuestions.isPlain(withManyIn(Section.ANSWER))).isTrue();
+    assertThat(FewQuestions.isPlain(withManyIn(Section.AUTHORITY))).isFalse();
+    assertThat(FewQuestions.isPlain(new Question(Name.root, Type.A).noData())).isFalse();
+  }
+
+  private static byte[] withManyIn(int section) {
+    Message answer = new Message();
+    for (int i = 0; i <= SlowAnswers.PLAIN; i++) {
+      answer.addRecord(new NSRecord(Name.root, DClass.IN, 0, Updates.name("ns" + i)), section);
+    }
+    return answer.toWire();
   }
 
   /** All updates of its zone would wait with it. */
