@@ -21,7 +21,8 @@ import org.xbill.DNS.Section;
 /**
  * Lets few questions be at {@code named} at a time; the others wait in turn. What does not fit into
  * named's socket is dropped, whoever's it is. Keys whose questions have lately been {@linkplain
- * SlowAnswers slow} share one place.
+ * SlowAnswers slow} share two places, and each gets one at most: it may have been blamed wrongly,
+ * and must not wait for the one that is to blame.
  */
 final class FewQuestions implements NamedZones {
   static final int OF_A_KEY = 2;
@@ -31,7 +32,7 @@ final class FewQuestions implements NamedZones {
   private final NamedZones zones;
   private final Semaphore places;
   private final Map<Name, Semaphore> ofKeys = new ConcurrentHashMap<>();
-  private final Semaphore ofCostlyKeys = new Semaphore(1, true);
+  private final Semaphore ofCostlyKeys = new Semaphore(2, true);
   private final SlowAnswers<Name> slow;
   private final LongSupplier nanoTime;
 
@@ -71,24 +72,37 @@ final class FewQuestions implements NamedZones {
       throws IOException, InterruptedException {
     long deadline = nanoTime.getAsLong() + patience.toNanos();
     Semaphore own = ofKeys.computeIfAbsent(key, _ -> new Semaphore(OF_A_KEY, true));
-    if (!own.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+    boolean isCostly = slow.isCostly(key);
+    int count = isCostly ? OF_A_KEY : 1;
+    Semaphore lane = isCostly ? ofCostlyKeys : places;
+    if (!own.tryAcquire(count, patience.toNanos(), TimeUnit.NANOSECONDS)) {
       return Optional.empty();
     }
+    boolean hasPlace = false;
     try {
-      Semaphore lane = slow.isCostly(key) ? ofCostlyKeys : places;
-      if (!lane.tryAcquire(deadline - nanoTime.getAsLong(), TimeUnit.NANOSECONDS)) {
-        return Optional.empty();
-      }
-      long sentAt = nanoTime.getAsLong();
-      Optional<byte[]> answer = Optional.empty();
-      try {
-        answer = zones.at(zone, owner, type);
-        return answer;
-      } finally {
-        slow.done(key, sentAt, answer, lane::release);
-      }
+      hasPlace = lane.tryAcquire(deadline - nanoTime.getAsLong(), TimeUnit.NANOSECONDS);
     } finally {
-      own.release();
+      if (!hasPlace) {
+        own.release(count);
+      }
+    }
+    if (!hasPlace) {
+      return Optional.empty();
+    }
+    long sentAt = nanoTime.getAsLong();
+    Optional<byte[]> answer = Optional.empty();
+    try {
+      answer = zones.at(zone, owner, type);
+      return answer;
+    } finally {
+      slow.done(
+          key,
+          sentAt,
+          answer,
+          () -> {
+            lane.release();
+            own.release(count);
+          });
     }
   }
 

@@ -67,14 +67,15 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Test
-  void keysWhoseQuestionsHaveBeenSlowShareOnePlaceAndOthersKeepTheirs() throws Exception {
+  void keysWhoseQuestionsHaveBeenSlowShareTwoPlacesOneEachAndOthersKeepTheirs() throws Exception {
     NamedZones few = new FewQuestions(this, 10, now::get);
     Callable<?> one = question(few, "one.");
     Callable<?> two = question(few, "two.");
+    Callable<?> three = question(few, "three.");
     Callable<?> other = question(few, "other.");
     assertAskAtOnce(2 * FewQuestions.OF_A_KEY, List.of(one, one, one, two, two, two));
 
-    for (Callable<?> question : List.of(one, two)) {
+    for (Callable<?> question : List.of(one, two, three)) {
       answers.drainPermits();
       FutureTask<?> slow = new FutureTask<>(question);
       Thread.startVirtualThread(slow);
@@ -84,7 +85,8 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
       slow.get();
     }
 
-    assertAskAtOnce(1 + FewQuestions.OF_A_KEY, List.of(one, one, two, two, other, other, other));
+    assertAskAtOnce(1, List.of(one, one, one));
+    assertAskAtOnce(2 + FewQuestions.OF_A_KEY, List.of(one, two, three, other, other, other));
   }
 
   /** Else a key is blamed that has waited behind another's large update. */
