@@ -82,7 +82,7 @@ final class LargeChanges {
     }
     int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
     int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
-    Questions questions = looks.questions(updates.getFirst(), lots);
+    Questions questions = looks.questionsOfBatch(updates.getFirst(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
       Optional<byte[]> answer = questions.allAt(name, Type.ANY);
@@ -104,7 +104,7 @@ final class LargeChanges {
       throws IOException, InterruptedException {
     List<UpdateExtent> each = updates.stream().map(one -> UpdateExtent.of(one.message())).toList();
     Questions questions =
-        looks.questions(
+        looks.questionsOfBatch(
             updates.getFirst(), each.stream().mapToInt(one -> one.names().size()).sum());
     long records = 0;
     for (UpdateExtent one : each) {

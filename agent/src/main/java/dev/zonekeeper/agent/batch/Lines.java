@@ -64,17 +64,24 @@ final class Lines {
     size = 0;
   }
 
-  /** Takes those out whose turn it is; none if nobody waits. Who is late is told so. */
+  /**
+   * Takes those out whose turn it is; none if nobody waits. Who is late is told so. If that is one
+   * that came again the next goes alone: batch after batch could be late before it is small enough.
+   */
   List<Waiting> next() {
     while (!lines.isEmpty()) {
       var turn = lines.pollFirstEntry();
       Line line = turn.getValue();
+      boolean wasInVain = false;
       while (!line.waiting.isEmpty() && line.waiting.getFirst().failIfTooLate()) {
-        line.waiting.removeFirst();
+        wasInVain |= line.waiting.removeFirst().comesAgain();
         size--;
       }
       if (!line.waiting.isEmpty()) {
-        List<Waiting> company = Company.of(line.waiting, line.oneWentAlone, refusals);
+        List<Waiting> company =
+            wasInVain
+                ? List.of(line.waiting.getFirst())
+                : Company.of(line.waiting, line.oneWentAlone, refusals);
         company.forEach(line.waiting::remove);
         size -= company.size();
         line.oneWentAlone = company.size() == 1 && Company.goesAlone(company.getFirst(), refusals);

@@ -34,6 +34,7 @@ final class Questions {
   private final Name key;
   private final Name zone;
   private final Duration patience;
+  private final Runnable onOutOfPatience;
 
   /** In octets: all questions, and the answers so far. */
   private long cost;
@@ -46,13 +47,31 @@ final class Questions {
    * @param count how many are going to be asked
    */
   Questions(NamedZones zones, ClientUpdate update, int count, LongSupplier nanoTime) {
+    this(zones, update, count, nanoTime, patience(zones, update.zone(), count), () -> {});
+  }
+
+  /**
+   * @param patience what slow ones may take together
+   * @param onOutOfPatience run when they have
+   */
+  Questions(
+      NamedZones zones,
+      ClientUpdate update,
+      int count,
+      LongSupplier nanoTime,
+      Duration patience,
+      Runnable onOutOfPatience) {
     this.nanoTime = nanoTime;
     this.zones = zones;
     this.key = update.key().name();
     this.zone = update.zone();
-    this.patience =
-        count == 0 ? PATIENCE : PATIENCE.plus(OF_AN_OCTET.multipliedBy(zones.octets(zone)));
+    this.patience = patience;
+    this.onOutOfPatience = onOutOfPatience;
     this.cost = (long) count * OF_ONE;
+  }
+
+  private static Duration patience(NamedZones zones, Name zone, int count) {
+    return count == 0 ? PATIENCE : PATIENCE.plus(OF_AN_OCTET.multipliedBy(zones.octets(zone)));
   }
 
   /** Whether a transfer is the cheaper way. No more are asked then. */
@@ -70,6 +89,9 @@ final class Questions {
     Duration took = Duration.ofNanos(nanoTime.getAsLong() - begun);
     if (took.compareTo(SlowAnswers.SLOW) >= 0) {
       waited = waited.plus(took);
+      if (waited.compareTo(patience) >= 0) {
+        onOutOfPatience.run();
+      }
     }
     answer.ifPresent(octets -> cost += octets.length);
     return answer;

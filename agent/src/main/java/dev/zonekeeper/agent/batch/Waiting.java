@@ -68,6 +68,11 @@ final class Waiting {
     return mostTogether;
   }
 
+  /** Whether it has had a turn, in vain. */
+  boolean comesAgain() {
+    return mostTogether < Integer.MAX_VALUE;
+  }
+
   /** It was one of so many that were refused: the next time it is one of half as many. */
   void refusedAmong(int together) {
     mostTogether = together / 2;

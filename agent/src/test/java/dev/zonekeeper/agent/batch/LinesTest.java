@@ -2,13 +2,17 @@ package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.agent.gateway.Updates.Progress;
+import dev.zonekeeper.agent.gateway.Updates.Station;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LinesTest {
   private final Lines lines = new Lines(new Refusals());
+  private boolean isLate;
 
   @Test
   void those_that_were_refused_together_come_again_behind_whom_they_have_passed() {
@@ -44,8 +48,50 @@ class LinesTest {
     assertThat(lines.next()).containsExactly(later);
   }
 
+  /** Or under a backlog each batch could be late before it is small enough. */
+  @Test
+  void if_those_that_come_again_are_late_the_next_goes_alone() {
+    List<Waiting> first = List.of(getsLate("a"), getsLate("b"));
+    assertThat(lines.next()).isEqualTo(first);
+    List<Waiting> next = Stream.of("c", "d", "e").map(n -> waits(Updates.adding(n))).toList();
+
+    lines.again(first);
+    isLate = true;
+
+    assertThat(lines.next()).isEqualTo(next.subList(0, 1));
+    assertThat(lines.next()).isEqualTo(next.subList(1, 3));
+  }
+
+  @Test
+  void if_those_are_late_that_have_had_no_turn_the_next_go_together() {
+    getsLate("a");
+    List<Waiting> next = List.of(waits(Updates.adding("b")), waits(Updates.adding("c")));
+
+    isLate = true;
+
+    assertThat(lines.next()).isEqualTo(next);
+  }
+
+  private Waiting getsLate(String name) {
+    return waits(
+        Updates.adding(name),
+        new Progress() {
+          @Override
+          public void passed(Station station, long nanoTime) {}
+
+          @Override
+          public boolean isOvertaken() {
+            return isLate;
+          }
+        });
+  }
+
   private Waiting waits(byte[] message) {
-    Waiting one = new Waiting(Updates.read(message), Duration.ofHours(1), Updates.UNSEEN);
+    return waits(message, Updates.UNSEEN);
+  }
+
+  private Waiting waits(byte[] message, Progress progress) {
+    Waiting one = new Waiting(Updates.read(message), Duration.ofHours(1), progress);
     lines.add(one);
     return one;
   }

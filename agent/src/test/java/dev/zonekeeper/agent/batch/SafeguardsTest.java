@@ -92,6 +92,8 @@ class SafeguardsTest {
 
     assertThat(safeguards.mayGoTogether(deletions)).isFalse();
     assertThat(safeguards.refusal(deletions.getFirst())).isEmpty();
+    String[] alwaysDrawn = IntStream.range(0, 200).mapToObj(i -> "h" + i).toArray(String[]::new);
+    assertThat(safeguards.refusal(Updates.read(Updates.removing(alwaysDrawn)))).isEmpty();
 
     assertThat(zone.questions() + zone.transfers()).isZero();
   }

@@ -29,6 +29,7 @@ final class Soa implements NamedZones {
   private int transfers;
   private int questions;
   private long octets;
+  private Runnable onQuestion = () -> {};
 
   static SOARecord of(String primary, long serial) {
     Name server = Updates.name(primary);
@@ -66,6 +67,7 @@ final class Soa implements NamedZones {
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type) {
     questions++;
+    onQuestion.run();
     if (isHidden) {
       return Optional.empty();
     }
@@ -113,6 +115,10 @@ final class Soa implements NamedZones {
   /** Whatever it has, it says that it is so large. */
   void hasOctets(long size) {
     octets = size;
+  }
+
+  void onQuestion(Runnable action) {
+    onQuestion = action;
   }
 
   int questions() {
