@@ -119,6 +119,25 @@ public final class AddedRecords {
     return Optional.empty();
   }
 
+  /**
+   * Says that one is of the type SIG, if so. It has not been for zones since RFC 3755. BIND keeps
+   * an RRset for each type that such records cover, so one name could have millions of them; only
+   * its later releases refuse them in updates.
+   */
+  public static Optional<String> obsolete(byte[] update) {
+    return obsolete(update, AddedRecords::isAdded);
+  }
+
+  static Optional<String> obsolete(byte[] message, Predicate<RecordCursor> which) {
+    RecordCursor record = new RecordCursor(message);
+    while (record.next()) {
+      if (record.type() == Type.SIG && which.test(record)) {
+        return Optional.of("it has a SIG record, which is obsolete (RFC 3755); take it out");
+      }
+    }
+    return Optional.empty();
+  }
+
   private static boolean isAdded(RecordCursor record) {
     return record.section() == RecordCursor.AUTHORITY && record.dclass() == DClass.IN;
   }

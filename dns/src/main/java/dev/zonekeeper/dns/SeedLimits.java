@@ -23,12 +23,14 @@ public final class SeedLimits {
       Set.of(Type.DNSKEY, Type.NSEC, Type.NSEC3, Type.NSEC3PARAM);
 
   private Optional<String> first = Optional.empty();
+  private Optional<String> firstIfSigned = Optional.empty();
   private int iterations;
   private int hidden;
   private Name last = Name.root;
   private int dsOfLast;
   private boolean lastIsDelegation;
   private final Set<Integer> unusualOfLast = new HashSet<>();
+  private final Set<Integer> coveredOfLast = new HashSet<>();
 
   /** Takes in the next message. */
   public void take(byte[] message) {
@@ -36,6 +38,7 @@ public final class SeedLimits {
         first
             .or(() -> AddedRecords.tooManyLabels(message, _ -> true))
             .or(() -> AddedRecords.tooLongAList(message, _ -> true));
+    firstIfSigned = firstIfSigned.or(() -> AddedRecords.obsolete(message, _ -> true));
     RecordCursor record = new RecordCursor(message);
     while (record.next() && record.section() == RecordCursor.ANSWER) {
       Name owner = record.owner();
@@ -45,6 +48,12 @@ public final class SeedLimits {
         dsOfLast = 0;
         lastIsDelegation = false;
         unusualOfLast.clear();
+        coveredOfLast.clear();
+      }
+      if (firstIfSigned.isEmpty() && coversTooManyWith(message, record)) {
+        firstIfSigned =
+            Optional.of(
+                "%s has RRSIG records for more than %d types".formatted(last, TypesAtNames.OF_ALL));
       }
       if (first.isEmpty() && hasTooManyTypesWith(record.type())) {
         first =
@@ -66,18 +75,28 @@ public final class SeedLimits {
         && unusualOfLast.size() > TypesAtNames.MOST;
   }
 
+  /** Those of each type are an RRset of their own to BIND. */
+  private boolean coversTooManyWith(byte[] message, RecordCursor record) {
+    return record.type() == Type.RRSIG
+        && record.dataLength() >= 2
+        && coveredOfLast.add(Wire.u16(message, record.dataAt()))
+        && coveredOfLast.size() > TypesAtNames.OF_ALL;
+  }
+
   /** Those of a delegation are not counted by questions. */
   private int hiddenUntilNow() {
     return hidden + (lastIsDelegation ? 0 : dsOfLast);
   }
 
-  /** Why it cannot be taken even if it is signed: one query could take BIND many seconds. */
+  /**
+   * Why it cannot be taken even if it is signed: one query or update could take BIND many seconds.
+   */
   public Optional<String> objectionIfSigned() {
     return iterations > MOST_ITERATIONS
         ? Optional.of(
             "its NSEC3 has %d iterations, more than %d; sign it with none (RFC 9276)"
                 .formatted(iterations, MOST_ITERATIONS))
-        : Optional.empty();
+        : firstIfSigned;
   }
 
   /** Why an unsigned zone cannot be taken, as far as it is known; empty if it can. */

@@ -18,6 +18,7 @@ import org.xbill.DNS.Type;
 class SeedLimitsTest {
   private static final Name ZONE = Name.fromConstantString("example.com.");
   private static final String DS = "DS 1 13 1 abababababababababababababababababababab";
+  private static final String SIGNATURE = " 13 3 60 20330101000000 20230101000000 1 @ YWJj";
   private static final String NS = "NS ns.example.net.";
 
   private final SeedLimits limits = new SeedLimits();
@@ -83,6 +84,28 @@ class SeedLimitsTest {
     take("@", "NSEC3PARAM 1 0 151 -");
 
     assertThat(limits.objectionIfSigned().orElseThrow()).contains("151 iterations");
+  }
+
+  @Test
+  void noZoneHasSigRecords() throws IOException {
+    take("a", "SIG A" + SIGNATURE);
+    take("b", "A 192.0.2.1");
+
+    assertThat(limits.objectionIfSigned().orElseThrow()).contains("SIG record, which is obsolete");
+  }
+
+  @Test
+  void aNameHasSignaturesOfNoMoreTypesThanBindAllows() throws IOException {
+    for (String owner : List.of("a", "b")) {
+      for (int i = 0; i < TypesAtNames.OF_ALL; i++) {
+        take(owner, "RRSIG TYPE" + (100 * owner.charAt(0) + i) + SIGNATURE);
+      }
+    }
+    assertThat(limits.objectionIfSigned()).isEmpty();
+
+    take("b", "RRSIG A" + SIGNATURE);
+
+    assertThat(limits.objectionIfSigned().orElseThrow()).contains("b.example.com. has RRSIG");
   }
 
   private void take(String owner, String record) throws IOException {

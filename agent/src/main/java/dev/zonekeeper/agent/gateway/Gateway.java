@@ -258,6 +258,7 @@ public final class Gateway {
     Optional<String> tooSlow =
         AddedRecords.tooManyLabels(message)
             .or(() -> AddedRecords.tooLongAList(message))
+            .or(() -> AddedRecords.obsolete(message))
             .or(() -> Lookups.tooManyOfDeepNames(message));
     if (tooSlow.isPresent()) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());

@@ -372,6 +372,26 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void soIsASigRecordButNotItsDeletion() throws Exception {
+    Member leader = scene.leader(patient());
+    Record sig =
+        Record.fromString(
+            Wire.ZONE,
+            Type.SIG,
+            DClass.IN,
+            60,
+            "A 13 2 60 20330101000000 20230101000000 1 . YWJj",
+            Wire.ZONE);
+    Update update = new Update(Wire.ZONE);
+    update.delete(sig);
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.NOERROR);
+
+    update.add(sig);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
+  }
+
+  @Test
   void soIsANameWithManyAsterisksButNotManyNamesWithFew() throws Exception {
     Member leader = scene.leader(patient());
     Message update = update(7);
