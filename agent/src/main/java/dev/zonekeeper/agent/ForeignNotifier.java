@@ -39,13 +39,26 @@ final class ForeignNotifier {
   /**
    * The zones of a file that have such secondaries: it may have thousands, and each commit asks.
    */
-  private record Targets(ClusterFile file, Map<Name, List<InetSocketAddress>> byZone) {
+  record Targets(ClusterFile file, Map<Name, List<InetSocketAddress>> byZone) {
     static Targets of(ClusterFile file) {
       return new Targets(
           file,
           file.zones().stream()
               .filter(zone -> !zone.notifyTargets().isEmpty())
-              .collect(Collectors.toMap(ClusterFile.Zone::name, ClusterFile.Zone::notifyTargets)));
+              .collect(Collectors.toMap(ClusterFile.Zone::name, Targets::told)));
+    }
+
+    private static List<InetSocketAddress> told(ClusterFile.Zone zone) {
+      List<InetSocketAddress> all = zone.notifyTargets();
+      if (all.size() <= ClusterFile.Zone.MOST_NOTIFIED) {
+        return all;
+      }
+      LOG.warn(
+          "zone {}: of its {} secondaries only the first {} are notified",
+          zone.name(),
+          all.size(),
+          ClusterFile.Zone.MOST_NOTIFIED);
+      return all.subList(0, ClusterFile.Zone.MOST_NOTIFIED);
     }
   }
 

@@ -18,6 +18,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -275,6 +277,32 @@ class RefusalsTest {
     assertRefused(
         cli.run("zone", "add", "broken.example", "--file", zone.toString()),
         "named-checkzone refuses " + zone + ": ");
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void aRuleThatNeedsNoKeyIsNotTaken() throws Exception {
+    aClusterThatIsDown();
+    var before = content();
+
+    assertRefused(
+        cli.run("key", "add", "host", "--zone", "example.com", "--rule", "tcp-self . PTR"),
+        "rights are granted by key alone");
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void norIsAZoneWithMoreSecondariesThanAreNotified() throws Exception {
+    aClusterThatIsDown();
+    List<String> command = new ArrayList<>(List.of("zone", "add", "example.net"));
+    for (int i = 1; i <= 101; i++) {
+      command.add("--notify=192.0.2.%d:53".formatted(i));
+    }
+    var before = content();
+
+    assertRefused(cli.run(command.toArray(String[]::new)), "at most 100 secondaries");
 
     assertThat(content()).isEqualTo(before);
   }

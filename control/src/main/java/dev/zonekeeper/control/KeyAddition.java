@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,10 @@ public final class KeyAddition {
       } catch (IllegalArgumentException wrong) {
         throw OperationFailed.refused("--" + wrong.getMessage(), wrong);
       }
+    }
+    if (UpdateRule.ignoresTheKey(rule)) {
+      throw OperationFailed.refused(
+          "rule: rights are granted by key alone, not by address, Kerberos or another program");
     }
     if (!grants.isEmpty()) {
       Keys.checkRule(grants.getFirst());

@@ -48,6 +48,11 @@ public final class ZoneAddition {
       Name zone, Optional<Path> file, List<InetSocketAddress> notify, Optional<String> key)
       throws IOException, OperationFailed {
     checkNew(place.cluster(), zone);
+    if (notify.size() > ClusterFile.Zone.MOST_NOTIFIED) {
+      throw OperationFailed.refused(
+          "at most %d secondaries of a zone are notified; let these notify the others"
+              .formatted(ClusterFile.Zone.MOST_NOTIFIED));
+    }
     StatusReader reader = new StatusReader(place);
     checkNotServed(reader.read(), zone.toString(true));
     Optional<ClusterFile.Key> writer = writer(place.cluster(), key);

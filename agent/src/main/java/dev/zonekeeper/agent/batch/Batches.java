@@ -106,7 +106,8 @@ public final class Batches implements Updates {
             this.named,
             rights,
             replies,
-            onRefused);
+            onRefused,
+            System::nanoTime);
     this.judge =
         new Judge(
             this::toNamed,

@@ -34,7 +34,6 @@ final class Questions {
   private final Name key;
   private final Name zone;
   private final Duration patience;
-  private final Runnable onOutOfPatience;
 
   /** In octets: all questions, and the answers so far. */
   private long cost;
@@ -47,31 +46,19 @@ final class Questions {
    * @param count how many are going to be asked
    */
   Questions(NamedZones zones, ClientUpdate update, int count, LongSupplier nanoTime) {
-    this(zones, update, count, nanoTime, patience(zones, update.zone(), count), () -> {});
+    this(zones, update, count, nanoTime, count == 0 ? 0 : zones.octets(update.zone()));
   }
 
   /**
-   * @param patience what slow ones may take together
-   * @param onOutOfPatience run when they have
+   * @param instead octets that are transferred if they are too dear
    */
-  Questions(
-      NamedZones zones,
-      ClientUpdate update,
-      int count,
-      LongSupplier nanoTime,
-      Duration patience,
-      Runnable onOutOfPatience) {
+  Questions(NamedZones zones, ClientUpdate update, int count, LongSupplier nanoTime, long instead) {
     this.nanoTime = nanoTime;
     this.zones = zones;
     this.key = update.key().name();
     this.zone = update.zone();
-    this.patience = patience;
-    this.onOutOfPatience = onOutOfPatience;
+    this.patience = PATIENCE.plus(OF_AN_OCTET.multipliedBy(instead));
     this.cost = (long) count * OF_ONE;
-  }
-
-  private static Duration patience(NamedZones zones, Name zone, int count) {
-    return count == 0 ? PATIENCE : PATIENCE.plus(OF_AN_OCTET.multipliedBy(zones.octets(zone)));
   }
 
   /** Whether a transfer is the cheaper way. No more are asked then. */
@@ -89,9 +76,6 @@ final class Questions {
     Duration took = Duration.ofNanos(nanoTime.getAsLong() - begun);
     if (took.compareTo(SlowAnswers.SLOW) >= 0) {
       waited = waited.plus(took);
-      if (waited.compareTo(patience) >= 0) {
-        onOutOfPatience.run();
-      }
     }
     answer.ifPresent(octets -> cost += octets.length);
     return answer;

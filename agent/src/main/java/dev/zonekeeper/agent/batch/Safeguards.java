@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
@@ -84,6 +85,8 @@ final class Safeguards {
 
   private final NamedZones zones;
   private final ZoneLooks looks;
+  private final BatchPauses pauses;
+  private final LongSupplier nanoTime;
   private final Rights rights;
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
@@ -95,14 +98,22 @@ final class Safeguards {
 
   /**
    * @param onRefused told of the zone
+   * @param nanoTime like {@link System#nanoTime}
    */
   Safeguards(
-      NamedZones zones, Doubts doubts, Rights rights, Replies replies, Consumer<Name> onRefused) {
+      NamedZones zones,
+      Doubts doubts,
+      Rights rights,
+      Replies replies,
+      Consumer<Name> onRefused,
+      LongSupplier nanoTime) {
     this.zones = zones;
     this.doubts = doubts;
-    this.looks = new ZoneLooks(zones, System::nanoTime);
+    this.looks = new ZoneLooks(zones, nanoTime);
+    this.nanoTime = nanoTime;
+    this.pauses = new BatchPauses(nanoTime);
     this.largeChanges = new LargeChanges(looks);
-    this.largeRrsets = new LargeRrsets(zones, rights, System.nanoTime());
+    this.largeRrsets = new LargeRrsets(zones, rights, nanoTime.getAsLong());
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;
@@ -116,7 +127,7 @@ final class Safeguards {
    * @throws NotSentException it is not known whether it is one
    */
   Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
-    long arrived = System.nanoTime();
+    long arrived = nanoTime.getAsLong();
     if (doubts.mayUndo(update)) {
       throw new NotSentException("named may yet apply an earlier update of one of its names");
     }
@@ -208,8 +219,22 @@ final class Safeguards {
    *     at most
    */
   boolean mayGoTogether(List<ClientUpdate> updates) throws InterruptedException {
+    ClientUpdate first = updates.getFirst();
+    if (pauses.holdFor(first)) {
+      return false;
+    }
+    long begun = nanoTime.getAsLong();
+    boolean may = areSafeTogether(updates);
+    pauses.lookedAt(first, begun);
+    if (!may) {
+      pauses.wasInVain(first);
+    }
+    return may;
+  }
+
+  private boolean areSafeTogether(List<ClientUpdate> updates) throws InterruptedException {
     try (var _ = placeFor(updates.getFirst())) {
-      long now = System.nanoTime();
+      long now = nanoTime.getAsLong();
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);
       return updates.stream().noneMatch(doubts::mayUndo)
@@ -232,6 +257,7 @@ final class Safeguards {
   /** named has refused those that went together, and each will be asked about again. */
   void comeAgain(List<ClientUpdate> updates) {
     largeRrsets.takeBack(updates);
+    pauses.wasInVain(updates.getFirst());
   }
 
   private boolean hasTooManyTypes(ClientUpdate update, long arrived)

@@ -5,7 +5,6 @@ import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.FullestName;
 import dev.zonekeeper.dns.UpdateExtent;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,9 +26,6 @@ final class ZoneLooks {
    * looks.
    */
   private static final int REST = 3;
-
-  /** For so long none of a key's batches in a zone has questions, once they have been too slow. */
-  static final Duration BATCHES_REST = Duration.ofSeconds(10);
 
   private record Asker(Name zone, Name key) {}
 
@@ -59,9 +55,6 @@ final class ZoneLooks {
   private final Map<Name, Look> looks = new ConcurrentHashMap<>();
   private final Map<Asker, Rest> rests = new ConcurrentHashMap<>();
 
-  /** Until when, by the clock. */
-  private final Map<Asker, Long> restsOfBatches = new ConcurrentHashMap<>();
-
   ZoneLooks(NamedZones zones, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.zones = zones;
@@ -77,21 +70,9 @@ final class ZoneLooks {
     return new Questions(zones, update, count, nanoTime);
   }
 
-  /**
-   * For so many that only tell whether updates may go together. No transfer takes their place:
-   * smaller batches do, and these must not wait again, each in turn, until their updates are late.
-   */
+  /** For so many that only tell whether updates may go together: no transfer takes their place. */
   Questions questionsOfBatch(ClientUpdate first, int count) {
-    Asker asker = new Asker(first.zone(), first.key().name());
-    long now = nanoTime.getAsLong();
-    restsOfBatches.values().removeIf(until -> until - now <= 0);
-    return new Questions(
-        zones,
-        first,
-        count,
-        nanoTime,
-        restsOfBatches.containsKey(asker) ? Duration.ZERO : Questions.PATIENCE,
-        () -> restsOfBatches.put(asker, nanoTime.getAsLong() + BATCHES_REST.toNanos()));
+    return new Questions(zones, first, count, nanoTime, 0);
   }
 
   /**

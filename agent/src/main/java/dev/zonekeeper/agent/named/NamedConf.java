@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.counting;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.QueryLog;
+import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
@@ -382,6 +383,9 @@ public final class NamedConf {
     for (Grant grant : grants) {
       if (grant.key().isWild() || grant.key().equals(Name.root)) {
         continue; // to BIND one is a pattern, for the keys of others; the other is not among "*"
+      }
+      if (UpdateRule.ignoresTheKey(grant.rule())) {
+        continue;
       }
       out.append("    grant ").append(quoted(grant.key())).append(' ');
       out.append(grant.rule()).append(";\n");

@@ -29,6 +29,7 @@ import org.xbill.DNS.Update;
 class SafeguardsTest {
   private static final int UNUSUAL = 65_001;
 
+  private long now;
   private int rules;
   private boolean hasRights = true;
   private final Soa zone = new Soa();
@@ -54,7 +55,8 @@ class SafeguardsTest {
             }
           },
           new Replies(() -> Updates.RING, Clock.systemUTC()),
-          _ -> {});
+          _ -> {},
+          () -> ++now);
 
   @Test
   void the_more_rules_a_zone_has_the_fewer_changes_come_at_once() throws Exception {
@@ -73,8 +75,7 @@ class SafeguardsTest {
 
   @Test
   void and_the_fewer_go_together() throws Exception {
-    List<ClientUpdate> deletions =
-        IntStream.range(0, 5).mapToObj(i -> Updates.read(Updates.deleting("h" + i))).toList();
+    List<ClientUpdate> deletions = deletions(5);
     assertThat(safeguards.mayGoTogether(deletions)).isTrue();
 
     rules = 15_000;
@@ -83,11 +84,47 @@ class SafeguardsTest {
     assertThat(safeguards.mayGoTogether(deletions.subList(0, 4))).isTrue();
   }
 
+  @Test
+  void a_batch_waits_a_second_for_its_questions_and_its_halves_not_again() throws Exception {
+    zone.hasOctets(100 << 20);
+    zone.onQuestion(() -> now += Questions.PATIENCE.toNanos());
+    assertThat(safeguards.mayGoTogether(deletions(8))).isFalse();
+    zone.onQuestion(() -> {});
+
+    assertThat(safeguards.mayGoTogether(deletions(4))).isFalse();
+
+    assertThat(zone.questions()).isOne();
+    assertThat(safeguards.mayGoTogether(Collections.nCopies(2, Updates.ofAnotherKey()))).isTrue();
+    now += BatchPauses.PAUSE.toNanos();
+    assertThat(safeguards.mayGoTogether(deletions(8))).isTrue();
+  }
+
+  @Test
+  void nor_do_the_halves_of_one_that_named_refuses_after_a_long_look() throws Exception {
+    String[] alwaysDrawn = IntStream.range(0, 200).mapToObj(i -> "h" + i).toArray(String[]::new);
+    List<ClientUpdate> batch =
+        List.of(Updates.read(Updates.removing(alwaysDrawn)), Updates.read(Updates.adding("a")));
+    assertThat(safeguards.mayGoTogether(batch)).isTrue();
+    safeguards.comeAgain(batch);
+    zone.onQuestion(() -> now += Questions.PATIENCE.toNanos());
+    assertThat(safeguards.mayGoTogether(batch)).as("after a short look").isTrue();
+    assertThat(safeguards.mayGoTogether(batch)).as("after one that was not in vain").isTrue();
+
+    safeguards.comeAgain(batch);
+
+    assertThat(safeguards.mayGoTogether(batch)).isFalse();
+  }
+
+  private static List<ClientUpdate> deletions(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> Updates.read(Updates.deleting("h" + i)))
+        .toList();
+  }
+
   /** The zone's other updates would wait for the answers. */
   @Test
   void nothing_is_asked_for_a_key_without_rights_in_the_zone() throws Exception {
-    List<ClientUpdate> deletions =
-        IntStream.range(0, 8).mapToObj(i -> Updates.read(Updates.deleting("h" + i))).toList();
+    List<ClientUpdate> deletions = deletions(8);
     hasRights = false;
 
     assertThat(safeguards.mayGoTogether(deletions)).isFalse();
@@ -247,7 +284,8 @@ class SafeguardsTest {
             doubts,
             (_, _) -> false,
             new Replies(() -> Updates.RING, Clock.systemUTC()),
-            _ -> {});
+            _ -> {},
+            () -> ++now);
 
     assertThat(forNobody.refusal(Updates.read(Updates.signed(asking(400))))).isEmpty();
     assertThat(forNobody.refusal(Updates.read(Updates.signed(asking(500))))).isPresent();

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.ClientUpdate;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ZoneLooksTest {
   private long now;
@@ -43,29 +40,6 @@ class ZoneLooksTest {
     now += 3_000;
     lookFor(slow, _ -> {});
     assertThat(zone.transfers()).isEqualTo(4);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void after_slow_questions_batches_of_that_key_do_without_for_a_while(boolean hasLongRecords)
-      throws Exception {
-    if (hasLongRecords) {
-      zone.hasLongRecords();
-    }
-    zone.hasOctets(100 << 20);
-    LargeChanges changes = new LargeChanges(looks);
-    List<ClientUpdate> batch =
-        Stream.of("c", "d", "e", "f").map(name -> Updates.read(Updates.deleting(name))).toList();
-    zone.onQuestion(() -> now += Questions.PATIENCE.toNanos());
-    assertThat(changes.changeFewTogether(batch)).isFalse();
-    zone.onQuestion(() -> {});
-
-    assertThat(changes.changeFewTogether(batch.subList(0, 2))).isFalse();
-
-    assertThat(zone.questions()).isOne();
-    assertThat(looks.questionsOfBatch(Updates.ofAnotherKey(), 1).areTooDear()).isFalse();
-    now += ZoneLooks.BATCHES_REST.toNanos();
-    assertThat(changes.changeFewTogether(batch)).isTrue();
   }
 
   @Test

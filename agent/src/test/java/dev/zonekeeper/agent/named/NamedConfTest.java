@@ -74,6 +74,16 @@ class NamedConfTest {
         .doesNotContain("*.user");
   }
 
+  /** To named all clients have the address of the gateway. */
+  @ParameterizedTest
+  @ValueSource(strings = {"tcp-self . ANY", "6TO4-Self . NS", "external * ANY", "krb5-self . A"})
+  void aRuleThatNeedsNoKeyGrantsNothing(String rule) {
+    Grant grant = new Grant(Name.fromConstantString("1.0.0.127.in-addr.arpa."), rule);
+
+    assertThat(render(ZoneRole.PRIMARY, new ZoneSpec(ZONE, List.of(grant), List.of())))
+        .doesNotContain(rule);
+  }
+
   /** BIND would try to renew its signatures. */
   @Test
   void aStaticZoneTakesNoUpdatesOfAnybody() {

@@ -117,6 +117,9 @@ public record ClusterFile(
    */
   public record Zone(
       Optional<String> id, Name name, Optional<Path> seed, List<InetSocketAddress> notifyTargets) {
+    /** So many of its targets are notified, the first ones: each takes a socket and a thread. */
+    public static final int MOST_NOTIFIED = 100;
+
     private static final Pattern ID = Pattern.compile("[a-z0-9]{1,32}");
 
     /** Checks the id and takes a copy of the list. */

@@ -12,6 +12,9 @@ public final class UpdateRule {
   private static final Pattern HARMLESS =
       Pattern.compile("(?!.*/[*/])[!-~&&[^;{}\"'#]]+( [!-~&&[^;{}\"'#]]+)*+");
 
+  private static final Pattern NOT_BY_KEY =
+      Pattern.compile("(?i)(tcp-self|6to4-self|external|(krb5|ms)-\\S*)( .*)?");
+
   private static final int LONGEST = 4000;
 
   private UpdateRule() {}
@@ -33,7 +36,17 @@ public final class UpdateRule {
   }
 
   /**
-   * The same of one that somebody asks for. What a catalog has already is read however long it is.
+   * Whether it grants by something else than the TSIG key: by address, by Kerberos, or by what
+   * another program says. To {@code named} all clients have the address of the gateway, and updates
+   * without a key would pass all limits.
+   */
+  public static boolean ignoresTheKey(String rule) {
+    return NOT_BY_KEY.matcher(rule).matches();
+  }
+
+  /**
+   * The same as {@link #checked} of one that somebody asks for. What a catalog has already is read
+   * however long it is.
    *
    * @throws IllegalArgumentException also if it has more than 4000 characters
    */
