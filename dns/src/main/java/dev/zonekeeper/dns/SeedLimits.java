@@ -50,10 +50,8 @@ public final class SeedLimits {
         unusualOfLast.clear();
         coveredOfLast.clear();
       }
-      if (firstIfSigned.isEmpty() && coversTooManyWith(message, record)) {
-        firstIfSigned =
-            Optional.of(
-                "%s has RRSIG records for more than %d types".formatted(last, TypesAtNames.OF_ALL));
+      if (firstIfSigned.isEmpty() && record.type() == Type.RRSIG && record.dataLength() >= 2) {
+        firstIfSigned = objectionToCovering(Wire.u16(message, record.dataAt()));
       }
       if (first.isEmpty() && hasTooManyTypesWith(record.type())) {
         first =
@@ -75,12 +73,20 @@ public final class SeedLimits {
         && unusualOfLast.size() > TypesAtNames.MOST;
   }
 
-  /** Those of each type are an RRset of their own to BIND. */
-  private boolean coversTooManyWith(byte[] message, RecordCursor record) {
-    return record.type() == Type.RRSIG
-        && record.dataLength() >= 2
-        && coveredOfLast.add(Wire.u16(message, record.dataAt()))
-        && coveredOfLast.size() > TypesAtNames.OF_ALL;
+  /**
+   * The signatures of each type are an RRset of their own to BIND. It loads those of a type that no
+   * record has (RFC 6895 section 3.1), and takes them in no transfer.
+   */
+  private Optional<String> objectionToCovering(int type) {
+    if (type == 0 || type == Type.OPT || type == Type.RRSIG || (type >= 128 && type <= Type.ANY)) {
+      return Optional.of(
+          "%s has an RRSIG record for %s, which cannot be signed"
+              .formatted(last, Type.string(type)));
+    }
+    return coveredOfLast.add(type) && coveredOfLast.size() > TypesAtNames.OF_ALL
+        ? Optional.of(
+            "%s has RRSIG records for more than %d types".formatted(last, TypesAtNames.OF_ALL))
+        : Optional.empty();
   }
 
   /** Those of a delegation are not counted by questions. */

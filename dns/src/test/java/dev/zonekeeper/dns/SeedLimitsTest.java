@@ -108,6 +108,14 @@ class SeedLimitsTest {
     assertThat(limits.objectionIfSigned().orElseThrow()).contains("b.example.com. has RRSIG");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, Type.OPT, Type.RRSIG, 128, Type.ANY})
+  void norOfATypeThatCannotBeSigned(int type) throws IOException {
+    take("a", "RRSIG \\# 20 %04x0d030000003c7000000060000000000100ab".formatted(type));
+
+    assertThat(limits.objectionIfSigned().orElseThrow()).contains("cannot be signed");
+  }
+
   private void take(String owner, String record) throws IOException {
     String[] words = record.split(" ", 2);
     Message message = new Message();
