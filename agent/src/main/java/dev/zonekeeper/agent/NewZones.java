@@ -162,7 +162,8 @@ final class NewZones {
     return zone.with(zone.spec().withSerials(new ZoneSerials.Fixed(new ZoneSerial(0))));
   }
 
-  private List<CatalogZone> seeded(List<CatalogZone> added, Wish wish) throws IOException {
+  private List<CatalogZone> seeded(List<CatalogZone> added, Wish wish)
+      throws IOException, InterruptedException {
     List<CatalogZone> seeded = new ArrayList<>();
     parts.files().beginNoMore();
     for (CatalogZone zone : added) {
@@ -174,7 +175,11 @@ final class NewZones {
       }
       try {
         parts.files().begin(name, zone.spec().id(), seed.get());
-        seeded.add(zone);
+        if (named.isSlowSeed(name, seed.get())) {
+          refused.add(name, "named needs too long to load it, and others would wait", wish);
+        } else {
+          seeded.add(zone);
+        }
       } catch (IOException e) {
         String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
         refused.add(name, "its seed cannot be used: " + why, wish);

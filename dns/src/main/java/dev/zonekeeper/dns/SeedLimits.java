@@ -1,6 +1,7 @@
 package dev.zonekeeper.dns;
 
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,9 @@ public final class SeedLimits {
   /** With more, validators take a zone for unsigned (RFC 9276 appendix A). */
   static final int MOST_ITERATIONS = 150;
 
+  /** NSEC3 records of another chain: for each label of a question BIND may go past them all. */
+  static final int MOST_STRAYS = 100;
+
   /** In an unsigned zone BIND leaves these, and DS, out of an answer for all types of a name. */
   private static final Set<Integer> HIDDEN =
       Set.of(Type.DNSKEY, Type.NSEC, Type.NSEC3, Type.NSEC3PARAM);
@@ -25,6 +29,11 @@ public final class SeedLimits {
   private Optional<String> first = Optional.empty();
   private Optional<String> firstIfSigned = Optional.empty();
   private int iterations;
+  private int strays;
+
+  /** Those of the NSEC3PARAM records, which come before any NSEC3 record; two at most. */
+  private final Set<String> chains = new HashSet<>();
+
   private int hidden;
   private Name last = Name.root;
   private int dsOfLast;
@@ -61,10 +70,31 @@ public final class SeedLimits {
       if (record.type() == Type.NSEC3PARAM && record.dataLength() >= 4) {
         iterations = Math.max(iterations, Wire.u16(message, record.dataAt() + 2));
       }
+      countChains(message, record);
       hidden += HIDDEN.contains(record.type()) ? 1 : 0;
       dsOfLast += record.type() == Type.DS ? 1 : 0;
       lastIsDelegation |= record.type() == Type.NS;
     }
+  }
+
+  private void countChains(byte[] message, RecordCursor record) {
+    if (record.type() == Type.NSEC3PARAM && chains.size() < 2) {
+      chains.add(chain(message, record));
+    } else if (record.type() == Type.NSEC3 && !chains.isEmpty()) {
+      strays += chains.equals(Set.of(chain(message, record))) ? 0 : 1;
+    }
+  }
+
+  /**
+   * Algorithm, iterations and salt, without the flags between them (RFC 5155 sections 3.2, 4.2).
+   */
+  private static String chain(byte[] message, RecordCursor record) {
+    int at = record.dataAt();
+    if (record.dataLength() < 5) {
+      return "";
+    }
+    int length = Math.min(record.dataLength(), 5 + Byte.toUnsignedInt(message[at + 4]));
+    return message[at] + " " + HexFormat.of().formatHex(message, at + 2, at + length);
   }
 
   private boolean hasTooManyTypesWith(int type) {
@@ -98,6 +128,9 @@ public final class SeedLimits {
    * Why it cannot be taken even if it is signed: one query or update could take BIND many seconds.
    */
   public Optional<String> objectionIfSigned() {
+    if (strays > MOST_STRAYS) {
+      return Optional.of("it has NSEC3 records of more than one chain; take a copy that has one");
+    }
     return iterations > MOST_ITERATIONS
         ? Optional.of(
             "its NSEC3 has %d iterations, more than %d; sign it with none (RFC 9276)"

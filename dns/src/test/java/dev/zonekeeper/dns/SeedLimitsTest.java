@@ -116,6 +116,31 @@ class SeedLimitsTest {
     assertThat(limits.objectionIfSigned().orElseThrow()).contains("cannot be signed");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"NSEC3PARAM 1 0 0 bb", "TXT none"})
+  void aSignedZoneHasOneChain(String second) throws IOException {
+    take("@", "NSEC3PARAM 1 0 0 aa");
+    take("@", second);
+    for (int i = 0; i < SeedLimits.MOST_STRAYS; i++) {
+      take("n" + i, "NSEC3 1 0 0 bb 00000000 A");
+    }
+    assertThat(limits.objectionIfSigned()).isEmpty();
+
+    take("one-more", "NSEC3 1 0 0 bb 00000000 A");
+
+    assertThat(limits.objectionIfSigned().orElseThrow()).contains("more than one chain");
+  }
+
+  @Test
+  void ofAnyLengthWithOrWithoutOptOut() throws IOException {
+    take("@", "NSEC3PARAM 1 0 0 aa");
+    for (int i = 0; i < 4 * SeedLimits.MOST_STRAYS; i++) {
+      take("n" + i, "NSEC3 1 %d 0 aa %08d A".formatted(i % 2, i));
+    }
+
+    assertThat(limits.objectionIfSigned()).isEmpty();
+  }
+
   private void take(String owner, String record) throws IOException {
     String[] words = record.split(" ", 2);
     Message message = new Message();

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
@@ -48,6 +49,7 @@ final class LargeRrsets {
 
   private final NamedZones zones;
   private final Rights rights;
+  private final LongSupplier nanoTime;
   private final Map<Writer, Long> taken = new HashMap<>();
 
   /** What each has taken when it was admitted last. */
@@ -56,10 +58,11 @@ final class LargeRrsets {
   private long free;
   private long since;
 
-  LargeRrsets(NamedZones zones, Rights rights, long nanos) {
+  LargeRrsets(NamedZones zones, Rights rights, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.rights = rights;
     this.zones = zones;
-    begin(nanos);
+    begin(nanoTime.getAsLong());
   }
 
   /**
@@ -67,18 +70,18 @@ final class LargeRrsets {
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param nanos now, as by {@link System#nanoTime}
+   * @throws IOException also if they are several, and named is too slow to tell about them
    */
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
     Writer writer = Writer.of(updates);
-    List<byte[]> messages = updates.stream().map(ClientUpdate::message).toList();
     if (!rights.has(writer.key, writer.zone)) {
       return true;
     }
-    if (!isCounted(writer, nanos) && !drawsLarge(updates.getFirst(), messages)) {
+    if (!isCounted(writer, nanos) && !drawsLarge(updates)) {
       return true;
     }
-    RrsetCopies copies = new RrsetCopies(messages);
-    ask(updates.getFirst(), copies).forEach(copies::assumeLargest);
+    RrsetCopies copies = new RrsetCopies(updates.stream().map(ClientUpdate::message).toList());
+    ask(updates, copies).forEach(copies::assumeLargest);
     return take(writer, copies.octets());
   }
 
@@ -92,15 +95,15 @@ final class LargeRrsets {
     }
   }
 
-  private boolean drawsLarge(ClientUpdate first, List<byte[]> messages)
-      throws IOException, InterruptedException {
-    List<byte[]> drawn = messages.stream().filter(LargeRrsets::isDrawn).toList();
-    Name zone = first.zone();
+  private boolean drawsLarge(List<ClientUpdate> updates) throws IOException, InterruptedException {
+    List<byte[]> drawn =
+        updates.stream().map(ClientUpdate::message).filter(LargeRrsets::isDrawn).toList();
+    Name zone = updates.getFirst().zone();
     if (drawn.isEmpty()) {
       return false;
     }
     RrsetCopies copies = new RrsetCopies(drawn);
-    long transferred = transfer(zone, ask(first, copies), copies);
+    long transferred = transfer(zone, ask(updates, copies), copies);
     return copies.octets().now() > 0 || transferred > SMALL_ZONE;
   }
 
@@ -109,11 +112,12 @@ final class LargeRrsets {
   }
 
   /** Returns those of which named does not tell. */
-  private Set<Rrset> ask(ClientUpdate first, RrsetCopies copies)
+  private Set<Rrset> ask(List<ClientUpdate> updates, RrsetCopies copies)
       throws IOException, InterruptedException {
+    ClientUpdate first = updates.getFirst();
     Set<Rrset> hidden = new TreeSet<>();
     Set<Rrset> unasked = new TreeSet<>();
-    Questions questions = new Questions(zones, first, copies.rrsets().size(), System::nanoTime);
+    Questions questions = new Questions(zones, first, copies.rrsets().size(), nanoTime);
     for (Rrset rrset : copies.rrsets()) {
       Optional<byte[]> answer = questions.at(rrset.owner(), rrset.type());
       if (answer.isEmpty() && questions.areTooDear()) {
@@ -121,6 +125,13 @@ final class LargeRrsets {
       } else if (answer.isEmpty() || !copies.take(rrset, answer.get())) {
         hidden.add(rrset);
       }
+    }
+    if (!unasked.isEmpty()
+        && updates.size() > 1
+        && questions.wereTooSlow()
+        && zones.octets(first.zone()) > SMALL_ZONE) {
+      // A named that is slow for questions is so for each message of a transfer.
+      throw new IOException("alone, each of these updates takes fewer questions");
     }
     transfer(first.zone(), unasked, copies);
     return hidden;

@@ -63,7 +63,12 @@ final class Questions {
 
   /** Whether a transfer is the cheaper way. No more are asked then. */
   boolean areTooDear() {
-    return (cost > CHEAP && cost > zones.octets(zone)) || waited.compareTo(patience) >= 0;
+    return (cost > CHEAP && cost > zones.octets(zone)) || wereTooSlow();
+  }
+
+  /** Whether they are too dear by the time that they have taken. */
+  boolean wereTooSlow() {
+    return waited.compareTo(patience) >= 0;
   }
 
   /** As {@link NamedZones#at}; also empty if they are too dear. */

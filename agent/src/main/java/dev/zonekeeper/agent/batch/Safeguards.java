@@ -113,7 +113,7 @@ final class Safeguards {
     this.nanoTime = nanoTime;
     this.pauses = new BatchPauses(nanoTime);
     this.largeChanges = new LargeChanges(looks);
-    this.largeRrsets = new LargeRrsets(zones, rights, nanoTime.getAsLong());
+    this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;

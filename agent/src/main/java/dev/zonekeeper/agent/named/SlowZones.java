@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.named;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,6 +27,12 @@ public final class SlowZones {
 
   /** A try that gets less of a processor than one part in so many is ended, and tells nothing. */
   private static final int LEAST_SHARE = 10;
+
+  /** A seed of no more octets is not tried: to start the program takes longer, as a rule. */
+  private static final int SMALL_SEED = 16 << 10;
+
+  /** What a seed may need for each: some five times what the shortest records take. */
+  private static final Duration OF_AN_OCTET = Duration.ofNanos(1_000);
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
@@ -59,7 +66,8 @@ public final class SlowZones {
             .collect(Collectors.toMap(zone -> zone, zone -> files.size(zone.zone())));
     Comparator<ZoneSpec> bySize = Comparator.comparing(sizes::get);
     for (ZoneSpec zone : sizes.keySet().stream().sorted(bySize.reversed()).toList()) {
-      if (needsMore(zone.zone(), allowance.plus(files.loadTimes().of(Set.of(zone.zone()))))) {
+      Duration most = allowance.plus(files.loadTimes().of(Set.of(zone.zone())));
+      if (needsMore(zone.zone(), files.file(zone.zone()), most)) {
         slow.put(zone.zone(), zone.id());
         return Optional.of(zone.zone());
       }
@@ -70,7 +78,18 @@ public final class SlowZones {
     return Optional.empty();
   }
 
-  private boolean needsMore(Name zone, Duration most) throws IOException, InterruptedException {
+  /**
+   * Whether named would need too long for the file with which a zone comes: half of the allowance,
+   * and a second for each MB. Once it has begun to load that nothing stops it.
+   */
+  public boolean isSlowSeed(Name zone, Path seed) throws IOException, InterruptedException {
+    long octets = Files.size(seed);
+    return octets > SMALL_SEED
+        && needsMore(zone, seed, allowance.dividedBy(2).plus(OF_AN_OCTET.multipliedBy(octets)));
+  }
+
+  private boolean needsMore(Name zone, Path file, Duration most)
+      throws IOException, InterruptedException {
     List<String> command =
         List.of(
             checkzone.toString(),
@@ -81,7 +100,7 @@ public final class SlowZones {
             "-Tignore",
             "--",
             zone.toString(),
-            files.file(zone).toString());
+            file.toString());
     long deadline = System.nanoTime() + most.multipliedBy(LEAST_SHARE).toNanos();
     Process loading =
         new ProcessBuilder(command)

@@ -27,7 +27,7 @@ class LargeRrsetsTest {
 
   private final Soa zone = new Soa();
   private boolean hasRights = true;
-  private final LargeRrsets limit = new LargeRrsets(zone, (_, _) -> hasRights, 0);
+  private final LargeRrsets limit = new LargeRrsets(zone, (_, _) -> hasRights, () -> 0);
 
   @BeforeEach
   void a_zone_with_a_large_rrset() {

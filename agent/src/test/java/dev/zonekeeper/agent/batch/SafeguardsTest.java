@@ -115,6 +115,22 @@ class SafeguardsTest {
     assertThat(safeguards.mayGoTogether(batch)).isFalse();
   }
 
+  @Test
+  void if_questions_are_slow_a_large_zone_is_transferred_for_one_update_but_not_for_a_batch()
+      throws Exception {
+    String[] alwaysDrawn = IntStream.range(0, 200).mapToObj(i -> "h" + i).toArray(String[]::new);
+    ClientUpdate first = Updates.read(Updates.removing(alwaysDrawn));
+    zone.hasOctets(2 << 20);
+    zone.onQuestion(() -> now += Questions.PATIENCE.toNanos());
+
+    assertThat(safeguards.mayGoTogether(List.of(first, Updates.read(Updates.adding("a")))))
+        .isFalse();
+    assertThat(zone.transfers()).isZero();
+
+    assertThat(safeguards.refusal(first)).isEmpty();
+    assertThat(zone.transfers()).isOne();
+  }
+
   private static List<ClientUpdate> deletions(int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> Updates.read(Updates.deleting("h" + i)))
