@@ -32,7 +32,6 @@ final class SeedText {
   private final StringBuilder line = new StringBuilder();
   private final StringBuilder word = new StringBuilder();
   private final Set<String> types = new HashSet<>();
-  private final CoveredTypes covered = new CoveredTypes();
   private boolean lineHasQuotes;
   private char last;
 
@@ -53,7 +52,6 @@ final class SeedText {
           text.inLine((char) octet);
           text.inWord((char) octet);
           text.inQuotes((char) octet);
-          text.inSignature((char) octet);
         }
       }
     }
@@ -93,15 +91,6 @@ final class SeedText {
               .formatted(file, MOST_NUMBERED_TYPES, word));
     }
     word.setLength(0);
-  }
-
-  private void inSignature(char next) throws IOException {
-    covered.take(next);
-    if (covered.count() > MOST_NUMBERED_TYPES) {
-      throw new IOException(
-          "%s has signatures for more than %d different types, and others would wait"
-              .formatted(file, MOST_NUMBERED_TYPES));
-    }
   }
 
   private boolean isNumberedType() {
