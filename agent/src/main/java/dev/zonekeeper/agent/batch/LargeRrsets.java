@@ -41,6 +41,9 @@ final class LargeRrsets {
   /** Octets of a zone that is transferred for each lot that falls on a hidden RRset. */
   private static final int SMALL_ZONE = 1 << 20;
 
+  /** RRsets of one update that are not worth a transfer of a larger zone. */
+  private static final int FEW = 16;
+
   private record Writer(Name key, Name zone) {
     static Writer of(List<ClientUpdate> updates) {
       return new Writer(updates.getFirst().key().name(), updates.getFirst().zone());
@@ -70,7 +73,7 @@ final class LargeRrsets {
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param nanos now, as by {@link System#nanoTime}
-   * @throws IOException also if they are several, and named is too slow to tell about them
+   * @throws IOException also if named is too slow to tell about a few RRsets, or about a batch
    */
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
     Writer writer = Writer.of(updates);
@@ -127,11 +130,11 @@ final class LargeRrsets {
       }
     }
     if (!unasked.isEmpty()
-        && updates.size() > 1
+        && (updates.size() > 1 || unasked.size() <= FEW)
         && questions.wereTooSlow()
         && zones.octets(first.zone()) > SMALL_ZONE) {
       // A named that is slow for questions is so for each message of a transfer.
-      throw new IOException("alone, each of these updates takes fewer questions");
+      throw new IOException("named is too busy to tell how large its RRsets are");
     }
     transfer(first.zone(), unasked, copies);
     return hidden;

@@ -131,6 +131,19 @@ class SafeguardsTest {
     assertThat(zone.transfers()).isOne();
   }
 
+  @Test
+  void nor_for_an_update_of_few_rrsets() throws Exception {
+    Update update = new Update(NamedFixture.ZONE);
+    for (int i = 0; i < 200; i++) { // so many records are always drawn
+      update.delete(new TXTRecord(Updates.name("h" + i % 2), DClass.IN, 60, "text " + i));
+    }
+    zone.hasOctets(2 << 20);
+    zone.onQuestion(() -> now += 2 * Questions.PATIENCE.toNanos());
+
+    assertThatThrownBy(() -> isRefused(update)).hasMessageContaining("too busy");
+    assertThat(zone.transfers()).isZero();
+  }
+
   private static List<ClientUpdate> deletions(int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> Updates.read(Updates.deleting("h" + i)))
