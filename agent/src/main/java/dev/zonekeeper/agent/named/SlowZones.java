@@ -31,7 +31,7 @@ public final class SlowZones {
   /** A seed of no more octets is not tried: to start the program takes longer, as a rule. */
   private static final int SMALL_SEED = 16 << 10;
 
-  /** What a seed may need for each: some five times what the shortest records take. */
+  /** What a seed may need for each: some three times what the shortest records take. */
   private static final Duration OF_AN_OCTET = Duration.ofNanos(1_000);
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
