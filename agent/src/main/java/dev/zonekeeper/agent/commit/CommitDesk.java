@@ -503,7 +503,8 @@ public final class CommitDesk implements Commits {
     }
   }
 
-  private void failIfHidden(Name zone) throws NotCommittedException {
+  @Override
+  public void failIfHidden(Name zone) throws NotCommittedException {
     if (hidden.contains(zone)) {
       throw new NotCommittedException("zone " + zone + " is not served now");
     }

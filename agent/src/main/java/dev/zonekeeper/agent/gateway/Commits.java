@@ -51,6 +51,13 @@ public interface Commits {
   /** Which zone of that name there is: one that is made again has another id. Empty for none. */
   String idOf(Name zone);
 
+  /**
+   * Returns if clients may see the zone, or it is not one of ours.
+   *
+   * @throws NotCommittedException it is being made or removed, or this leader does without it
+   */
+  void failIfHidden(Name zone) throws NotCommittedException;
+
   /** How many names the zone may have lost since this member leads it; 0 if it does not. */
   long namesEmptied(Name zone);
 

@@ -33,6 +33,7 @@ final class QueryLanes {
 
   private final Exchanger named;
   private final ServedZones zones;
+  private final Commits commits;
   private final Duration timeout;
   private final LongSupplier nanoTime;
   private final SlowAnswers<Optional<Kind>> slow;
@@ -47,9 +48,15 @@ final class QueryLanes {
 
   private final Shares<Name> costly;
 
-  QueryLanes(Exchanger named, ServedZones zones, GatewaySettings settings, LongSupplier nanoTime) {
+  QueryLanes(
+      Exchanger named,
+      ServedZones zones,
+      Commits commits,
+      GatewaySettings settings,
+      LongSupplier nanoTime) {
     this.named = named;
     this.zones = zones;
+    this.commits = commits;
     this.timeout = settings.namedTimeout();
     this.nanoTime = nanoTime;
     this.slow = new SlowAnswers<>(QueryLanes::isPlain, nanoTime);
@@ -65,9 +72,17 @@ final class QueryLanes {
     return wide.and(usual).and(Crowd.inTwoSteps(costlyOfAskers, costly));
   }
 
-  /** Waits for a place, and returns named's answer. */
+  /**
+   * Waits for a place, and returns named's answer.
+   *
+   * @throws NotCommittedException clients do not see the zone
+   */
   byte[] ask(byte[] message, Peek.Readable query, Asker asker)
-      throws QueueFullException, NotSentException, OutcomeUnknownException, InterruptedException {
+      throws QueueFullException,
+          NotCommittedException,
+          NotSentException,
+          OutcomeUnknownException,
+          InterruptedException {
     Optional<Name> zone = zones.of(query.name());
     if (query.type() == Type.SOA && zone.filter(query.name()::equals).isPresent()) {
       try (var _ = wide.enter(asker, message.length)) {
@@ -79,6 +94,10 @@ final class QueryLanes {
     long sentAt = nanoTime.getAsLong();
     Optional<byte[]> answer = Optional.empty();
     try {
+      // named has a new zone before it is known what its answers cost, or whether it is refused.
+      for (Name asked : zones.askedBy(query)) {
+        commits.failIfHidden(asked);
+      }
       answer = Optional.of(named.exchange(message, timeout));
       // One that is truncated may be empty, after all the work.
       if (answer.get().length > LONG || Replies.isTruncated(answer.get())) {

@@ -109,7 +109,7 @@ final class QueryPath {
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
-    this.lanes = new QueryLanes(named, zones, settings, nanoTime);
+    this.lanes = new QueryLanes(named, zones, commits, settings, nanoTime);
     this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.forwarded = new Shares<>(most, waiting, waiting, bytes);
@@ -156,6 +156,8 @@ final class QueryPath {
     byte[] answer;
     try {
       answer = lanes.ask(message, query, asker);
+    } catch (NotCommittedException e) {
+      return notShown(e, view);
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
@@ -168,14 +170,18 @@ final class QueryPath {
     try {
       awaitCommitted(query, answer);
     } catch (NotCommittedException e) {
-      if (route.changedSince(view)) {
-        throw new NotSentException(e.getMessage(), e);
-      }
-      return Answer.notTaken(e.getMessage());
+      return notShown(e, view);
     } finally {
       octets.release(taken);
     }
     return new Answer.Relayed(answer);
+  }
+
+  private Answer notShown(NotCommittedException why, Leadership.Here view) throws NotSentException {
+    if (route.changedSince(view)) {
+      throw new NotSentException(why.getMessage(), why);
+    }
+    return Answer.notTaken(why.getMessage());
   }
 
   /** An alias may lead into another zone of ours, or to the SOA record of its own. */
@@ -193,11 +199,7 @@ final class QueryPath {
     Set<Name> asked = new LinkedHashSet<>(owners);
     asked.add(query.name());
     asked.addAll(AliasedAnswer.servers(answer));
-    Set<Name> shown = new LinkedHashSet<>();
-    zones.of(query.name()).ifPresent(shown::add);
-    if (query.type() == Type.DS && query.name().labels() > 1) {
-      zones.of(new Name(query.name(), 1)).ifPresent(shown::add); // the parent has it (RFC 4035)
-    }
+    Set<Name> shown = new LinkedHashSet<>(zones.askedBy(query));
     owners.forEach(owner -> zones.of(owner).ifPresent(shown::add));
     Set<Name> about = AliasedAnswer.hasSerial(answer) ? Set.of() : asked;
     for (Name zone : shown) {

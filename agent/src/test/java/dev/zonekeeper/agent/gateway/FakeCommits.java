@@ -16,6 +16,7 @@ public final class FakeCommits implements Commits {
   private Optional<String> failure = Optional.empty();
   private Optional<String> refusal = Optional.empty();
   private Optional<Name> staticZone = Optional.empty();
+  private volatile Set<Name> hidden = Set.of();
   private int waiting;
   private int refused;
   private final AtomicInteger atNamed = new AtomicInteger();
@@ -63,6 +64,18 @@ public final class FakeCommits implements Commits {
   @Override
   public synchronized boolean isStatic(Name zone) {
     return staticZone.filter(zone::equals).isPresent();
+  }
+
+  /** Clients see all zones but these. */
+  void hide(Name... zones) {
+    hidden = Set.of(zones);
+  }
+
+  @Override
+  public void failIfHidden(Name zone) throws NotCommittedException {
+    if (hidden.contains(zone)) {
+      throw new NotCommittedException("zone " + zone + " is not served now");
+    }
   }
 
   @Override

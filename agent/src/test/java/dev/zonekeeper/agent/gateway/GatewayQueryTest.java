@@ -74,6 +74,20 @@ class GatewayQueryTest {
   }
 
   @Test
+  void namedIsNotAskedAboutAZoneThatClientsDoNotSee() throws Exception {
+    Member leader = scene.leader(patient());
+    Client client = scene.udp(scene.standby(patient(), leader));
+    byte[] asked = withEdns(query(7, HOST, Type.A), 1232).toWire();
+    leader.commits.hide(ZONE);
+
+    assertThat(why(client.ask(asked))).contains("is not served now");
+    assertThat(leader.named.received()).isEmpty();
+
+    leader.commits.hide();
+    assertThat(rcode(client.ask(asked))).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
   void longAnswersThatWaitForACommitTakeOnlySoMuchMemoryAndLeaveRoomForShortOnes()
       throws Exception {
     Member leader = scene.leader(patient());

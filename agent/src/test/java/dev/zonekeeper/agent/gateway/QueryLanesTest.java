@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.Peek;
@@ -27,6 +28,7 @@ class QueryLanesTest {
   private final AtomicLong now = new AtomicLong();
   private final Semaphore answers = new Semaphore(0, true);
   private volatile int records = SlowAnswers.PLAIN + 1;
+  private final FakeCommits commits = new FakeCommits();
   private final QueryLanes lanes =
       new QueryLanes(
           (query, _) -> {
@@ -36,6 +38,7 @@ class QueryLanesTest {
             return Wire.answer(query, all);
           },
           new ServedZones(() -> Set.of(ONE, OTHER)),
+          commits,
           Scene.patient(),
           now::get);
 
@@ -79,6 +82,21 @@ class QueryLanesTest {
 
     assertThat(atOnce(OTHER)).isEqualTo(QueryLanes.FEW);
     assertThat(atOnce(ONE)).isEqualTo(1);
+  }
+
+  @Test
+  void aQueryThatHasWaitedIsNotSentIfItsZoneIsHiddenByThen() throws Exception {
+    List<Future<?>> before = new ArrayList<>();
+    for (int i = 0; i < QueryLanes.FEW; i++) {
+      before.add(atNamed(OTHER));
+    }
+    Future<?> late = ask(ONE);
+    await().until(() -> lanes.crowd().waiting() == 1);
+
+    commits.hide(ONE);
+    answers.release(before.size() + 1);
+
+    assertThatThrownBy(late::get).hasCauseInstanceOf(NotCommittedException.class);
   }
 
   /** How many of many named gets, once all places are free. */
