@@ -5,6 +5,7 @@ import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.TsigKey;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -43,6 +45,7 @@ final class ClientKeys {
   private ClusterKeys readBeside;
   private Map<Name, TsigKey> keys = Map.of();
   private Map<Name, String> complaints = Map.of();
+  private Set<Name> withIdleRules = Set.of();
   private KeyRing ring = KeyRing.of(List.of());
 
   /**
@@ -135,6 +138,23 @@ final class ClientKeys {
     keys = next;
     complaints = wrong;
     ring = KeyRing.of(next.values());
+    tellOfIdleRules(now);
+  }
+
+  private void tellOfIdleRules(ClusterFile file) {
+    Set<Name> before = withIdleRules;
+    withIdleRules =
+        file.keys().stream()
+            .filter(
+                key -> key.grants().stream().anyMatch(it -> UpdateRule.ignoresTheKey(it.rule())))
+            .map(ClusterFile.Key::name)
+            .collect(Collectors.toSet());
+    for (Name key : withIdleRules) {
+      if (!before.contains(key)) {
+        LOG.error(
+            "key {} has a rule that needs no key, such as tcp-self: that grants nothing", key);
+      }
+    }
   }
 
   private boolean isTaken(Name name) {

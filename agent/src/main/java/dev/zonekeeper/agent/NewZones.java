@@ -14,9 +14,10 @@ import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import dev.zonekeeper.dns.AddedRecords;
 import dev.zonekeeper.dns.DsAtNameServer;
-import dev.zonekeeper.dns.SeedLimits;
+import dev.zonekeeper.dns.SignatureLimits;
 import dev.zonekeeper.dns.Signatures;
 import dev.zonekeeper.dns.SoaUpdate;
+import dev.zonekeeper.dns.UnsignedZoneLimits;
 import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -201,16 +202,16 @@ final class NewZones {
       boolean isBeingSigned = parts.local().isBeingSigned(name); // first: it may be done soon
       Signatures signatures = new Signatures();
       DsAtNameServer ds = new DsAtNameServer(name);
-      SeedLimits limits = new SeedLimits();
+      SignatureLimits ofAll = new SignatureLimits();
+      UnsignedZoneLimits ifUnsigned = new UnsignedZoneLimits();
       Consumer<byte[]> onMessage = signatures::take;
-      if (!isGivenOut(name, onMessage.andThen(ds::take).andThen(limits::take), wish)) {
+      if (!isGivenOut(
+          name, onMessage.andThen(ds::take).andThen(ofAll::take).andThen(ifUnsigned::take), wish)) {
         continue;
       }
       SOARecord soa = parts.local().read(name, Optional.empty()).head();
       Optional<String> objection =
-          SoaUpdate.objection(soa)
-              .or(() -> ds.found().map(NewZones::aboutDs))
-              .or(limits::objectionIfSigned);
+          SoaUpdate.objection(soa).or(() -> ds.found().map(NewZones::aboutDs)).or(ofAll::objection);
       if (objection.isPresent()) {
         refused.add(name, objection.get(), wish);
         continue;
@@ -229,7 +230,7 @@ final class NewZones {
             .map(
                 "it is not signed, and has %s; sign it, or take the records of DNSSEC out"
                     ::formatted)
-            .or(limits::objection)
+            .or(ifUnsigned::objection)
             .or(() -> tooManyServers(ds))
             .ifPresentOrElse(
                 why -> refused.add(name, why, wish),

@@ -2,12 +2,17 @@ package dev.zonekeeper.e2e;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.e2e.LocalCluster.Signal;
+import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** For how long a leader's word holds that a zone cannot be made. */
+/** Zones that cannot be made, while the lead moves. */
 final class RefusalsTest {
   private static final String SEED = "$TTL 60\n@ SOA a. b. 1 3600 600 604800 60\n@ NS a.\n";
 
@@ -18,13 +23,7 @@ final class RefusalsTest {
       String leader = cluster.awaitStatus("one leads", s -> s.leader() != null).leader();
       Path seed = cluster.dir().resolve("large.zone");
       Files.writeString(seed, SEED + "a TYPE999 \\# 65000 " + "00".repeat(65_000) + "\n");
-      LocalCluster.edit(
-          cluster.dir().resolve("cluster.json"),
-          json ->
-              json.withArrayProperty("zones")
-                  .addObject()
-                  .put("name", "large.example")
-                  .put("seed", seed.toString()));
+      askFor(cluster, "large.example", seed);
       awaitRefusals(cluster, leader, 1);
 
       cluster.zonekeeper("switchover").expect(0);
@@ -32,6 +31,50 @@ final class RefusalsTest {
 
       awaitRefusals(cluster, leader, 2);
     }
+  }
+
+  @Test
+  void a_seed_that_is_slow_to_load_is_refused_by_the_next_leader_if_one_dies_while_it_tries_it()
+      throws IOException {
+    try (LocalCluster cluster = LocalCluster.up("--secondaries", "0")) {
+      String first = cluster.awaitWhole().leader();
+      Path seed = cluster.dir().resolve("slow.zone");
+      Files.writeString(
+          seed,
+          IntStream.range(0, 16_000)
+              .mapToObj(i -> "*.".repeat(115) + "n" + i + " TXT a\n")
+              .collect(Collectors.joining("", SEED, "")));
+      askFor(cluster, "slow.example", seed);
+      ProcessHandle trying =
+          await().atMost(LocalCluster.START).until(() -> whoReads(seed), Optional::isPresent).get();
+
+      cluster.kill(first, What.BOTH, Signal.KILL);
+      trying.destroyForcibly();
+
+      String next =
+          cluster
+              .awaitStatus("another leads", s -> s.leader() != null && !s.leader().equals(first))
+              .leader();
+      await()
+          .atMost(LocalCluster.START)
+          .until(() -> !cluster.logs().mentions(next, "and others would wait").isEmpty());
+    }
+  }
+
+  private static Optional<ProcessHandle> whoReads(Path file) {
+    return ProcessHandle.allProcesses()
+        .filter(one -> one.info().commandLine().orElse("").endsWith(file.toString()))
+        .findAny();
+  }
+
+  private static void askFor(LocalCluster cluster, String zone, Path seed) {
+    LocalCluster.edit(
+        cluster.dir().resolve("cluster.json"),
+        json ->
+            json.withArrayProperty("zones")
+                .addObject()
+                .put("name", zone)
+                .put("seed", seed.toString()));
   }
 
   private static void awaitRefusals(LocalCluster cluster, String member, int count) {

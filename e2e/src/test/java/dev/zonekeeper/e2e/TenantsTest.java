@@ -153,6 +153,23 @@ final class TenantsTest {
         .contains("key missing. is left out", "key garbled. is left out");
   }
 
+  @Test
+  void members_tell_of_a_rule_that_needs_no_key() {
+    newKey("by-address", "--zone", LocalCluster.ZONE);
+
+    LocalCluster.edit(
+        cluster.dir().resolve("cluster.json"),
+        json ->
+            json.withArrayProperty("keys")
+                .valueStream()
+                .filter(key -> key.get("name").asText().startsWith("by-address"))
+                .forEach(key -> key.withObject("/grants/0").put("rule", "tcp-self . PTR")));
+
+    await()
+        .atMost(LocalCluster.HEALING)
+        .until(() -> cluster.logs().sinceMark(1000).contains("key by-address. has a rule that"));
+  }
+
   private static <T> void atOnce(List<T> all, Consumer<T> action) {
     all.stream()
         .gather(

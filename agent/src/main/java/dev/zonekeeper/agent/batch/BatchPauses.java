@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.xbill.DNS.Name;
 
 /**
  * Has the updates of a key in a zone go alone for a while after a batch of them was looked at for
@@ -15,12 +14,6 @@ import org.xbill.DNS.Name;
  */
 final class BatchPauses {
   static final Duration PAUSE = Duration.ofSeconds(10);
-
-  private record Writer(Name key, Name zone) {
-    static Writer of(ClientUpdate update) {
-      return new Writer(update.key().name(), update.zone());
-    }
-  }
 
   private final LongSupplier nanoTime;
   private final Set<Writer> lastWasLong = ConcurrentHashMap.newKeySet();

@@ -44,12 +44,6 @@ final class LargeRrsets {
   /** RRsets of one update that are not worth a transfer of a larger zone. */
   private static final int FEW = 16;
 
-  private record Writer(Name key, Name zone) {
-    static Writer of(List<ClientUpdate> updates) {
-      return new Writer(updates.getFirst().key().name(), updates.getFirst().zone());
-    }
-  }
-
   private final NamedZones zones;
   private final Rights rights;
   private final LongSupplier nanoTime;
@@ -76,8 +70,8 @@ final class LargeRrsets {
    * @throws IOException also if named is too slow to tell about a few RRsets, or about a batch
    */
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
-    Writer writer = Writer.of(updates);
-    if (!rights.has(writer.key, writer.zone)) {
+    Writer writer = Writer.of(updates.getFirst());
+    if (!rights.has(writer.key(), writer.zone())) {
       return true;
     }
     if (!isCounted(writer, nanos) && !drawsLarge(updates)) {
@@ -90,7 +84,7 @@ final class LargeRrsets {
 
   /** Those that were admitted last have changed nothing, and will come again. */
   synchronized void takeBack(List<ClientUpdate> updates) {
-    Writer writer = Writer.of(updates);
+    Writer writer = Writer.of(updates.getFirst());
     Long octets = last.remove(writer);
     if (octets != null) {
       taken.merge(writer, -octets, Long::sum);

@@ -27,12 +27,6 @@ public final class Rewrites {
 
   private static final double NANOS_PER_OCTET = 1e9 / EACH_SECOND;
 
-  private record Writer(Name key, Name zone) {
-    Writer(ClientUpdate update) {
-      this(update.key().name(), update.zone());
-    }
-  }
-
   /** When it is down to one writing of the file, and when to nothing; by the clock. */
   private record Debt(long bearableAt, long paidAt) {}
 
@@ -73,7 +67,7 @@ public final class Rewrites {
    * @throws NotCommittedException longer than {@link #LONGEST_WAIT}
    */
   Duration pauseBefore(ClientUpdate update) throws NotCommittedException {
-    Writer writer = new Writer(update);
+    Writer writer = Writer.of(update);
     Duration pause = pauseOf(writer);
     if (pause.isPositive()) {
       onHeld.accept("key %s in zone %s".formatted(writer.key(), writer.zone()));
@@ -105,7 +99,7 @@ public final class Rewrites {
     return () -> {
       long growth = journal.applyAsLong(update.zone()) - before; // below 0: BIND has shortened it
       if (growth > 0) {
-        owe(new Writer(update), Math.min(1, (double) growth / JournalUpkeep.MOST_GROWTH), size);
+        owe(Writer.of(update), Math.min(1, (double) growth / JournalUpkeep.MOST_GROWTH), size);
       }
     };
   }

@@ -27,8 +27,6 @@ final class ZoneLooks {
    */
   private static final int REST = 3;
 
-  private record Asker(Name zone, Name key) {}
-
   /** By the clock. */
   private record Rest(long from, long until) {}
 
@@ -53,7 +51,7 @@ final class ZoneLooks {
   private final NamedZones zones;
   private final LongSupplier nanoTime;
   private final Map<Name, Look> looks = new ConcurrentHashMap<>();
-  private final Map<Asker, Rest> rests = new ConcurrentHashMap<>();
+  private final Map<Writer, Rest> rests = new ConcurrentHashMap<>();
 
   ZoneLooks(NamedZones zones, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -110,9 +108,9 @@ final class ZoneLooks {
       return false;
     }
     long begun = nanoTime.getAsLong();
-    Asker asker = new Asker(zone, update.key().name());
+    Writer writer = Writer.of(update);
     rests.values().removeIf(rest -> rest.until() - begun <= 0);
-    Rest rest = rests.get(asker);
+    Rest rest = rests.get(writer);
     if (rest != null && rest.from() - arrived < 0 && !inVain.areTooDear()) {
       throw new IOException("all of zone " + zone + " was looked at a moment ago");
     }
@@ -125,7 +123,7 @@ final class ZoneLooks {
       return true;
     } finally {
       long ended = nanoTime.getAsLong();
-      rests.put(asker, new Rest(ended, ended + REST * (ended - begun)));
+      rests.put(writer, new Rest(ended, ended + REST * (ended - begun)));
       looks.put(zone, look);
     }
   }
