@@ -504,10 +504,21 @@ public final class CommitDesk implements Commits {
   }
 
   @Override
-  public void failIfHidden(Name zone) throws NotCommittedException {
-    if (hidden.contains(zone)) {
-      throw new NotCommittedException("zone " + zone + " is not served now");
+  public void failUnlessServed(Name zone) throws NotCommittedException {
+    failIfHidden(zone); // first: one that goes is hidden until it is unknown
+    if (!zones.containsKey(zone)) {
+      throw notServed(zone);
     }
+  }
+
+  private void failIfHidden(Name zone) throws NotCommittedException {
+    if (hidden.contains(zone)) {
+      throw notServed(zone);
+    }
+  }
+
+  private static NotCommittedException notServed(Name zone) {
+    return new NotCommittedException("zone " + zone + " is not served now");
   }
 
   CommitSettings settings() {

@@ -52,11 +52,12 @@ public interface Commits {
   String idOf(Name zone);
 
   /**
-   * Returns if clients may see the zone, or it is not one of ours.
+   * Returns if clients may see a zone that named has.
    *
-   * @throws NotCommittedException it is being made or removed, or this leader does without it
+   * @throws NotCommittedException it is being made, this leader does without it, or it is gone and
+   *     named has yet to hear of that
    */
-  void failIfHidden(Name zone) throws NotCommittedException;
+  void failUnlessServed(Name zone) throws NotCommittedException;
 
   /** How many names the zone may have lost since this member leads it; 0 if it does not. */
   long namesEmptied(Name zone);

@@ -94,9 +94,9 @@ final class QueryLanes {
     long sentAt = nanoTime.getAsLong();
     Optional<byte[]> answer = Optional.empty();
     try {
-      // named has a new zone before it is known what its answers cost, or whether it is refused.
+      // named has a zone before it is judged, and for a moment after it is refused for its costs.
       for (Name asked : zones.askedBy(query)) {
-        commits.failIfHidden(asked);
+        commits.failUnlessServed(asked);
       }
       answer = Optional.of(named.exchange(message, timeout));
       // One that is truncated may be empty, after all the work.

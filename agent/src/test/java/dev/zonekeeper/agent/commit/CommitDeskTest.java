@@ -660,6 +660,18 @@ final class CommitDeskTest {
     assertThat(desk.isStatic(ZONE)).isTrue();
   }
 
+  @Test
+  void a_zone_is_served_neither_while_it_is_made_nor_when_it_has_been_refused() throws Exception {
+    Name made = Name.fromConstantString("example.net.");
+
+    desk.zones(List.of(spec(ZONE, 0), spec(made, 0)), Set.of(made), Set.of());
+    assertThatThrownBy(() -> desk.failUnlessServed(made)).hasMessageContaining("not served");
+
+    desk.zones(List.of(spec(ZONE, 0)), Set.of(), Set.of());
+    assertThatThrownBy(() -> desk.failUnlessServed(made)).hasMessageContaining("not served");
+    desk.failUnlessServed(ZONE);
+  }
+
   /** By then it is not known how far ahead it has to be. */
   @Test
   void a_zone_that_is_being_made_is_not_raised_when_an_epoch_begins() {

@@ -72,7 +72,7 @@ public final class FakeCommits implements Commits {
   }
 
   @Override
-  public void failIfHidden(Name zone) throws NotCommittedException {
+  public void failUnlessServed(Name zone) throws NotCommittedException {
     if (hidden.contains(zone)) {
       throw new NotCommittedException("zone " + zone + " is not served now");
     }
