@@ -118,6 +118,16 @@ public final class RrsetCopies {
         && !SMALL_TYPES.contains(record.type());
   }
 
+  /** Octets of data in the answer section, with names as named keeps them: not compressed. */
+  public static int dataIn(byte[] answer) {
+    int octets = 0;
+    RecordCursor record = new RecordCursor(answer);
+    while (record.next() && record.section() == RecordCursor.ANSWER) {
+      octets += lengthWrittenOut(answer, record);
+    }
+    return octets;
+  }
+
   /** Those whose size matters. */
   public List<Rrset> rrsets() {
     return List.copyOf(contents.keySet());
@@ -174,7 +184,13 @@ public final class RrsetCopies {
    * may find nothing, and what is deleted and added again is not in the journal.
    */
   public Octets octets() {
+    return octetsAtWorst(Set.of());
+  }
+
+  /** The same if each of these filled a message. */
+  public Octets octetsAtWorst(Set<Rrset> unknown) {
     Map<Rrset, Content> grown = new TreeMap<>(contents);
+    unknown.forEach(rrset -> grown.put(rrset, Content.LARGEST));
     long now = 0;
     long replayed = 0;
     Change last = null;

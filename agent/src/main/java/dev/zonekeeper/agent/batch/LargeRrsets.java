@@ -41,8 +41,17 @@ final class LargeRrsets {
   /** Octets of a zone that is transferred for each lot that falls on a hidden RRset. */
   private static final int SMALL_ZONE = 1 << 20;
 
-  /** RRsets of one update that are not worth a transfer of a larger zone. */
+  /** RRsets of a drawn update that are not worth a slow transfer: another try may not be drawn. */
   private static final int FEW = 16;
+
+  /**
+   * RRsets of which named has not told.
+   *
+   * @param hidden no answer shows them
+   * @param unasked questions were too dear
+   * @param isTransferSlow a named that is slow for questions is so for each message of a transfer
+   */
+  private record Untold(Set<Rrset> hidden, Set<Rrset> unasked, boolean isTransferSlow) {}
 
   private final NamedZones zones;
   private final Rights rights;
@@ -67,7 +76,8 @@ final class LargeRrsets {
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param nanos now, as by {@link System#nanoTime}
-   * @throws IOException also if named is too slow to tell about a few RRsets, or about a batch
+   * @throws IOException also if named is too slow to tell about the few, or the batch, that are
+   *     drawn
    */
   boolean admit(List<ClientUpdate> updates, long nanos) throws IOException, InterruptedException {
     Writer writer = Writer.of(updates.getFirst());
@@ -78,7 +88,15 @@ final class LargeRrsets {
       return true;
     }
     RrsetCopies copies = new RrsetCopies(updates.stream().map(ClientUpdate::message).toList());
-    ask(updates, copies).forEach(copies::assumeLargest);
+    Untold untold = ask(updates.getFirst(), copies);
+    untold.hidden.forEach(copies::assumeLargest);
+    if (untold.isTransferSlow) {
+      boolean fitsAnyway = take(writer, copies.octetsAtWorst(untold.unasked));
+      if (fitsAnyway || updates.size() > 1) {
+        return fitsAnyway;
+      }
+    }
+    transfer(writer.zone(), untold.unasked, copies);
     return take(writer, copies.octets());
   }
 
@@ -100,7 +118,12 @@ final class LargeRrsets {
       return false;
     }
     RrsetCopies copies = new RrsetCopies(drawn);
-    long transferred = transfer(zone, ask(updates, copies), copies);
+    Untold untold = ask(updates.getFirst(), copies);
+    if (untold.isTransferSlow && (updates.size() > 1 || untold.unasked.size() <= FEW)) {
+      throw new IOException("named is too busy to tell how large its RRsets are");
+    }
+    transfer(zone, untold.unasked, copies);
+    long transferred = transfer(zone, untold.hidden, copies);
     return copies.octets().now() > 0 || transferred > SMALL_ZONE;
   }
 
@@ -108,14 +131,15 @@ final class LargeRrsets {
     return ThreadLocalRandom.current().nextInt(ONE_IN) < UpdatedNames.atMost(update);
   }
 
-  /** Returns those of which named does not tell. */
-  private Set<Rrset> ask(List<ClientUpdate> updates, RrsetCopies copies)
+  private Untold ask(ClientUpdate first, RrsetCopies copies)
       throws IOException, InterruptedException {
-    ClientUpdate first = updates.getFirst();
     Set<Rrset> hidden = new TreeSet<>();
     Set<Rrset> unasked = new TreeSet<>();
     Questions questions = new Questions(zones, first, copies.rrsets().size(), nanoTime);
     for (Rrset rrset : copies.rrsets()) {
+      if (!rrset.owner().subdomain(first.zone())) {
+        continue; // NOTZONE, before anything is changed (RFC 2136 section 3.4.1.3)
+      }
       Optional<byte[]> answer = questions.at(rrset.owner(), rrset.type());
       if (answer.isEmpty() && questions.areTooDear()) {
         unasked.add(rrset);
@@ -123,15 +147,10 @@ final class LargeRrsets {
         hidden.add(rrset);
       }
     }
-    if (!unasked.isEmpty()
-        && (updates.size() > 1 || unasked.size() <= FEW)
-        && questions.wereTooSlow()
-        && zones.octets(first.zone()) > SMALL_ZONE) {
-      // A named that is slow for questions is so for each message of a transfer.
-      throw new IOException("named is too busy to tell how large its RRsets are");
-    }
-    transfer(first.zone(), unasked, copies);
-    return hidden;
+    return new Untold(
+        hidden,
+        unasked,
+        !unasked.isEmpty() && questions.wereTooSlow() && zones.octets(first.zone()) > SMALL_ZONE);
   }
 
   /** Looks these up in all of the zone, and returns how many octets that took. */

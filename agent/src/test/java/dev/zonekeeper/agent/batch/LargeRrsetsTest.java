@@ -20,14 +20,21 @@ class LargeRrsetsTest {
 
   private static final int ENDLESS = 5_000;
 
+  /** The zones are z, z.z and so on. */
+  private static final String IN_ALL_ZONES = ".z".repeat(8);
+
   /** 32 KiB. */
   private static final Record LARGE =
       new TXTRecord(
-          Updates.name("large"), DClass.IN, 60, Collections.nCopies(128, "x".repeat(255)));
+          Updates.name("large" + IN_ALL_ZONES),
+          DClass.IN,
+          60,
+          Collections.nCopies(128, "x".repeat(255)));
 
   private final Soa zone = new Soa();
   private boolean hasRights = true;
-  private final LargeRrsets limit = new LargeRrsets(zone, (_, _) -> hasRights, () -> 0);
+  private long now;
+  private final LargeRrsets limit = new LargeRrsets(zone, (_, _) -> hasRights, () -> now);
 
   @BeforeEach
   void a_zone_with_a_large_rrset() {
@@ -38,7 +45,7 @@ class LargeRrsetsTest {
   void each_has_half_of_what_is_left_and_the_last_still_something() throws Exception {
     int[] each = new int[8];
     for (int i = 0; i < each.length; i++) {
-      each[i] = admitted(deleting("z" + i, text("large"), MANY));
+      each[i] = admitted(deleting("z" + ".z".repeat(i), text("large"), MANY));
     }
 
     assertThat(each).containsExactly(2048, 1024, 512, 256, 128, 64, 32, 32);
@@ -46,10 +53,10 @@ class LargeRrsetsTest {
 
   @Test
   void who_has_had_his_share_can_change_small_ones_and_delete_large_ones() throws Exception {
-    assertThat(admitted(Updates.adding("large"))).isLessThan(ENDLESS);
+    assertThat(admitted(Updates.adding("large" + IN_ALL_ZONES))).isLessThan(ENDLESS);
 
     assertThat(admits(Updates.adding("small"), 0)).isTrue();
-    assertThat(admits(Updates.deleting("large"), 0)).isTrue();
+    assertThat(admits(Updates.deleting("large" + IN_ALL_ZONES), 0)).isTrue();
   }
 
   @Test
@@ -104,7 +111,7 @@ class LargeRrsetsTest {
   @Test
   void names_count_as_they_are_without_compression() throws Exception {
     String tail = ("." + "x".repeat(55)).repeat(4);
-    Name owner = Updates.name("large");
+    Name owner = Updates.name("large" + IN_ALL_ZONES);
     List<PTRRecord> records =
         IntStream.range(0, 100)
             .mapToObj(i -> new PTRRecord(owner, DClass.IN, 60, Updates.name(i + tail)))
@@ -120,6 +127,32 @@ class LargeRrsetsTest {
 
     assertThat(admitted(deleting("z", text("small"), MANY))).isEqualTo(ENDLESS);
     assertThat(admitted(deleting("z", text("large"), MANY))).isEqualTo(1024);
+  }
+
+  @Test
+  void what_named_is_too_slow_to_tell_counts_as_large_and_only_then_is_the_zone_transferred()
+      throws Exception {
+    admits(deleting("z", text("large"), MANY), 0);
+    zone.hasOctets(2 << 20);
+    zone.onQuestion(() -> now += 2 * Questions.PATIENCE.toNanos());
+    Update ofTwo = new Update(Updates.name("z"));
+    ofTwo.add(new Record[] {text("a"), text("b")});
+
+    int guessed = 0;
+    for (; guessed < ENDLESS && zone.transfers() == 0; guessed++) {
+      assertThat(admits(Updates.signed(ofTwo), 0)).isTrue();
+    }
+
+    assertThat(guessed).as("64 KiB each, of 64 MiB").isBetween(1_020, 1_030);
+  }
+
+  @Test
+  void a_name_outside_the_zone_is_left_to_named() throws Exception {
+    zone.isHidden();
+    Record elsewhere = text("a").withName(Name.fromConstantString("elsewhere.invalid."));
+
+    assertThat(admitted(deleting("z", elsewhere, MANY))).isEqualTo(ENDLESS);
+    assertThat(zone.questions() + zone.transfers()).isZero();
   }
 
   @Test
@@ -142,7 +175,7 @@ class LargeRrsetsTest {
   }
 
   private static Record text(String owner) {
-    return new TXTRecord(Updates.name(owner), DClass.IN, 60, "t");
+    return new TXTRecord(Updates.name(owner + IN_ALL_ZONES), DClass.IN, 60, "t");
   }
 
   private static byte[] deleting(String zone, Record record, int times) {
