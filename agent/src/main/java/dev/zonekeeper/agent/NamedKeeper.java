@@ -16,7 +16,6 @@ import dev.zonekeeper.agent.named.SlowZones;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -228,11 +227,6 @@ final class NamedKeeper {
   /** Ends the wait for zones that a primary would need; {@link #become} follows. */
   void followSoon() {
     followsSoon = true;
-  }
-
-  /** See {@link SlowZones#isSlowSeed}. */
-  boolean isSlowSeed(Name zone, Path seed) throws IOException, InterruptedException {
-    return slow.isSlowSeed(zone, seed);
   }
 
   /** Why named does not serve a zone that it should; empty if it could load it. */

@@ -4,6 +4,8 @@ import dev.zonekeeper.agent.commit.CommitDesk;
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.agent.named.SeedText;
+import dev.zonekeeper.agent.named.SeedTrials;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
@@ -84,11 +86,14 @@ final class NewZones {
   boolean makeSome(Catalog now, Wish wish)
       throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
     List<CatalogZone> missing = missing(now, wish);
-    if (!missing.isEmpty()) {
-      List<CatalogZone> next = missing.subList(0, Math.min(missing.size(), MADE_AT_A_TIME));
-      make(now, seeded(refused.takenByNamed(now, next, wish), wish), wish);
+    if (missing.isEmpty()) {
+      return false;
     }
-    return missing.size() > MADE_AT_A_TIME;
+    List<CatalogZone> next = missing.subList(0, Math.min(missing.size(), MADE_AT_A_TIME));
+    List<CatalogZone> seeded = seeded(refused.takenByNamed(now, next, wish), wish);
+    long wanted = missing.stream().filter(zone -> !refused.contains(zone.name())).count();
+    make(now, seeded, wish);
+    return wanted > seeded.size();
   }
 
   private List<CatalogZone> missing(Catalog now, Wish wish) {
@@ -163,11 +168,16 @@ final class NewZones {
     return zone.with(zone.spec().withSerials(new ZoneSerials.Fixed(new ZoneSerial(0))));
   }
 
+  /** The first of them, as many as named may load in one go, without those that are refused. */
   private List<CatalogZone> seeded(List<CatalogZone> added, Wish wish)
       throws IOException, InterruptedException {
     List<CatalogZone> seeded = new ArrayList<>();
     parts.files().beginNoMore();
+    SeedTrials trials = new SeedTrials(parts.server().tools(), SeedTrials.ALLOWANCE);
     for (CatalogZone zone : added) {
+      if (trials.areEnough()) {
+        break;
+      }
       Name name = zone.spec().zone();
       Optional<Path> seed = wish.zones().get(name).seed();
       if (seed.isEmpty()) {
@@ -175,12 +185,10 @@ final class NewZones {
         continue;
       }
       try {
-        parts.files().begin(name, zone.spec().id(), seed.get());
-        if (named.isSlowSeed(name, seed.get())) {
-          refused.add(name, "named needs too long to load it, and others would wait", wish);
-        } else {
-          seeded.add(zone);
-        }
+        SeedText text = parts.files().begin(name, zone.spec().id(), seed.get());
+        trials
+            .objection(name, text)
+            .ifPresentOrElse(why -> refused.add(name, why, wish), () -> seeded.add(zone));
       } catch (IOException e) {
         String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
         refused.add(name, "its seed cannot be used: " + why, wish);
@@ -199,7 +207,6 @@ final class NewZones {
     long epoch = catalog.epoch();
     Map<Name, ZoneSerials> serials = new HashMap<>();
     for (Name name : names) {
-      boolean isBeingSigned = parts.local().isBeingSigned(name); // first: it may be done soon
       Signatures signatures = new Signatures();
       DsAtNameServer ds = new DsAtNameServer(name);
       SignatureLimits ofAll = new SignatureLimits();
@@ -235,11 +242,6 @@ final class NewZones {
             .ifPresentOrElse(
                 why -> refused.add(name, why, wish),
                 () -> serials.put(name, ZoneSerials.after(earlier, epoch)));
-      } else if (isBeingSigned) {
-        refused.add(
-            name,
-            "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done",
-            wish);
       } else if (last.isEmpty() || came.isAtLeast(last.get())) {
         serials.put(name, new ZoneSerials.Fixed(came));
       } else {

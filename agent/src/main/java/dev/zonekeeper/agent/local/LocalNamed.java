@@ -14,6 +14,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.Delta;
 import dev.zonekeeper.dns.Question;
+import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.TransferReader;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -139,7 +140,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     Question question = new Question(owner, type);
     byte[] answer = udp.exchange(question.query(), ANSWER_LIMIT);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
-    if ((!isWhole || answer.length > SHORT_ANSWER) && hasNothing(zone, owner)) {
+    boolean isShort =
+        isWhole && answer.length <= SHORT_ANSWER && RrsetCopies.dataIn(answer) <= SHORT_ANSWER;
+    if (!isShort && hasNothing(zone, owner)) {
       return question.noData();
     }
     return isWhole ? answer : pool.exchange(question.query(), ANSWER_LIMIT);
@@ -326,19 +329,6 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Whether a record at the zone's apex says that a BIND was still signing it. This one goes on
-   * with that, also without keys and in a zone that takes no updates.
-   */
-  public boolean isBeingSigned(Name zone) throws IOException, InterruptedException {
-    Message query = Message.newQuery(Record.newRecord(zone, SIGNING_STATE, DClass.IN));
-    Message answer = new Message(pool.exchange(query.toWire(), ANSWER_LIMIT));
-    // Algorithm, key tag, whether it is taken out, whether that is done. Algorithm 0: of NSEC3.
-    return answer.getSection(Section.ANSWER).stream()
-        .map(Record::rdataToWireCanonical)
-        .anyMatch(state -> state.length != 5 || state[0] == 0 || state[4] == 0);
   }
 
   @Override

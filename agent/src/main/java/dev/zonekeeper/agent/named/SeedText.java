@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a seed must not have, as far as that has to be known before named loads it. Of each line and
+ * What has to be known of a seed before named loads it, as far as its text tells. Of each line and
  * word the start alone is kept: a file that is none of a zone may be one word.
  */
-final class SeedText {
+public final class SeedText {
   /**
    * Another file could change later. And named checks no names that it generates itself: only the
    * first leader might load them.
@@ -25,7 +25,17 @@ final class SeedText {
   /** The time in which named loads a name grows with the square of its types. */
   static final int MOST_NUMBERED_TYPES = 500;
 
+  /** BIND's private type for signing that is under way: {@code sig-signing-type}. */
+  static final String SIGNING_STATE = "TYPE65534";
+
+  /** To load no more octets takes less than to start a program that tries it, as a rule. */
+  private static final int SMALL = 16 << 10;
+
+  /** But for many labels {@code *}, in whatever spelling: each takes named 30 µs. */
+  private static final int FEW_STARS = 100;
+
   private static final int START = "TYPE+65535".length();
+  private static final String ORIGIN = "$ORIGIN";
   private static final int PART = 8192;
 
   private final Path file;
@@ -34,6 +44,9 @@ final class SeedText {
   private final Set<String> types = new HashSet<>();
   private boolean lineHasQuotes;
   private char last;
+  private long octets;
+  private long stars;
+  private boolean hasOrigin;
 
   private SeedText(Path file) {
     this.file = file;
@@ -44,7 +57,7 @@ final class SeedText {
    *
    * @throws IOException it has such a thing, or cannot be read
    */
-  static void check(Path seed) throws IOException {
+  static SeedText check(Path seed) throws IOException {
     SeedText text = new SeedText(seed);
     try (InputStream in = Files.newInputStream(seed)) {
       for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
@@ -52,13 +65,35 @@ final class SeedText {
           text.inLine((char) octet);
           text.inWord((char) octet);
           text.inQuotes((char) octet);
+          text.stars += octet == '*' || octet == '\\' ? 1 : 0;
         }
+        text.octets += part.length;
       }
     }
+    return text;
   }
 
+  Path file() {
+    return file;
+  }
+
+  long octets() {
+    return octets;
+  }
+
+  /** Whether named will load it in no time. An origin gives its labels to each line. */
+  boolean isPlain() {
+    return octets <= SMALL && stars <= FEW_STARS && !hasOrigin;
+  }
+
+  /** Whether it may have a record of that type. */
+  boolean mentionsSigningState() {
+    return types.stream().anyMatch(SIGNING_STATE::equalsIgnoreCase);
+  }
+
+  /** To named a directive may stand in quotes, and after parentheses and the blanks behind them. */
   private void inLine(char next) throws IOException {
-    if (next == '\n' || next == '\r' || (next == '"' && line.isEmpty())) {
+    if (next == '\n' || next == '\r' || (line.isEmpty() && endsAWord(next) && next != ';')) {
       line.setLength(0);
     } else if (line.length() < START
         && line.append(next).charAt(0) == '$'
@@ -79,7 +114,7 @@ final class SeedText {
   }
 
   private void inWord(char next) throws IOException {
-    if (next > ' ' && "();".indexOf(next) < 0) {
+    if (!endsAWord(next)) {
       if (word.length() <= START) {
         word.append(next);
       }
@@ -90,7 +125,12 @@ final class SeedText {
           "%s has more than %d different types such as %s, and others would wait"
               .formatted(file, MOST_NUMBERED_TYPES, word));
     }
+    hasOrigin |= word.length() == ORIGIN.length() && ORIGIN.equalsIgnoreCase(word.toString());
     word.setLength(0);
+  }
+
+  private static boolean endsAWord(char next) {
+    return next <= ' ' || "();\"".indexOf(next) >= 0;
   }
 
   private boolean isNumberedType() {

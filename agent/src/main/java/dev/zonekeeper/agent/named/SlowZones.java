@@ -2,9 +2,6 @@ package dev.zonekeeper.agent.named;
 
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,18 +22,7 @@ public final class SlowZones {
   /** The processor time that a zone may need, beyond {@link LoadTimes#of}. */
   public static final Duration ALLOWANCE = Duration.ofSeconds(10);
 
-  /** A try that gets less of a processor than one part in so many is ended, and tells nothing. */
-  private static final int LEAST_SHARE = 10;
-
-  /** A seed of no more octets is not tried: to start the program takes longer, as a rule. */
-  private static final int SMALL_SEED = 16 << 10;
-
-  /** What a seed may need for each: some three times what the shortest records take. */
-  private static final Duration OF_AN_OCTET = Duration.ofNanos(1_000);
-
-  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
-
-  private final Path checkzone;
+  private final CheckZone checkzone;
   private final ZoneFiles files;
   private final Duration allowance;
 
@@ -49,7 +35,7 @@ public final class SlowZones {
    * @param allowance {@link #ALLOWANCE}, but in tests
    */
   public SlowZones(NamedTools tools, ZoneFiles files, Duration allowance) {
-    this.checkzone = tools.checkzone();
+    this.checkzone = new CheckZone(tools);
     this.files = files;
     this.allowance = allowance;
   }
@@ -67,7 +53,7 @@ public final class SlowZones {
     Comparator<ZoneSpec> bySize = Comparator.comparing(sizes::get);
     for (ZoneSpec zone : sizes.keySet().stream().sorted(bySize.reversed()).toList()) {
       Duration most = allowance.plus(files.loadTimes().of(Set.of(zone.zone())));
-      if (needsMore(zone.zone(), files.file(zone.zone()), most)) {
+      if (checkzone.timeToLoad(zone.zone(), files.file(zone.zone()), most).compareTo(most) > 0) {
         slow.put(zone.zone(), zone.id());
         return Optional.of(zone.zone());
       }
@@ -76,47 +62,6 @@ public final class SlowZones {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Whether named would need too long for the file with which a zone comes: half of the allowance,
-   * and a second for each MB. Once it has begun to load that nothing stops it.
-   */
-  public boolean isSlowSeed(Name zone, Path seed) throws IOException, InterruptedException {
-    long octets = Files.size(seed);
-    return octets > SMALL_SEED
-        && needsMore(zone, seed, allowance.dividedBy(2).plus(OF_AN_OCTET.multipliedBy(octets)));
-  }
-
-  private boolean needsMore(Name zone, Path file, Duration most)
-      throws IOException, InterruptedException {
-    List<String> command =
-        List.of(
-            checkzone.toString(),
-            "-q",
-            "-j",
-            "-inone", // as named is told
-            "-rignore",
-            "-Tignore",
-            "--",
-            zone.toString(),
-            file.toString());
-    long deadline = System.nanoTime() + most.multipliedBy(LEAST_SHARE).toNanos();
-    Process loading =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.DISCARD)
-            .start();
-    try {
-      while (!loading.waitFor(LOOK_EVERY) && System.nanoTime() - deadline < 0) {
-        if (loading.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(most) > 0) {
-          return true;
-        }
-      }
-      return false;
-    } finally {
-      loading.destroyForcibly();
-    }
   }
 
   /** Whether that zone of the name was found slow. */

@@ -320,17 +320,18 @@ public final class ZoneFiles {
    * @param seedFile a zone file whose relative names are relative to the zone
    * @throws IOException it cannot be copied, or has what {@link SeedText} refuses
    */
-  public void begin(Name zone, String id, Path seedFile) throws IOException {
+  public SeedText begin(Name zone, String id, Path seedFile) throws IOException {
     if (!Files.isRegularFile(seedFile)) {
       throw new IOException(seedFile + " is not there, or is no file");
     }
-    SeedText.check(seedFile);
+    SeedText text = SeedText.check(seedFile);
     Path file = workDir.resolve(relative(zone, id));
     if (Files.exists(file) || Files.exists(journal(file))) {
       quarantine(file, zone.toString(), "it was there when the zone began");
     }
     begun.add(file.getFileName().toString());
     copy(seedFile, file);
+    return text;
   }
 
   /** Of the zones that were begun the catalog has those that there will be. */

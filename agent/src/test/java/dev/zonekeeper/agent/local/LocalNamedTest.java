@@ -19,13 +19,17 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
@@ -101,6 +105,21 @@ class LocalNamedTest {
     assertThat(textsAt("there")).isEqualTo(count);
     assertThat(textsAt("*")).isEqualTo(count);
     assertThat(local.soa(ZONE)).contains(before);
+  }
+
+  @Test
+  void norIfThatIsShortOnlyByCompression() throws Exception {
+    Name any = Name.fromString("*", ZONE);
+    String tail = ("." + "x".repeat(61)).repeat(4) + ".";
+    List<Record> records = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      records.add(new PTRRecord(any, DClass.IN, 60, Name.fromString(i + tail)));
+    }
+    local.change(local.soa(ZONE).orElseThrow(), List.of(), records);
+
+    byte[] answer = local.at(ZONE, Name.fromString("new", ZONE), Type.PTR).orElseThrow();
+
+    assertThat(new Message(answer).getSection(Section.ANSWER)).isEmpty();
   }
 
   /** In one message, in several, and in more than are read on a connection that is kept. */

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** named logs words of a seed that it cannot load, and the agent acts on what named logs. */
 class SeedTextTest {
@@ -24,6 +26,26 @@ class SeedTextTest {
     Path seed = seed("\"$a\\\n" + FORGED + "\"\n");
 
     assertThatThrownBy(() -> SeedText.check(seed)).hasMessageContaining("ends in a backslash");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"()", "( ", "()\t\"", "(; nothing\n  ", "(\n)"})
+  void aDirectiveIsFoundWhereNamedFindsIt(String before) throws Exception {
+    Path seed = seed(before + "$INCLUDE /etc/hostname\n");
+
+    assertThatThrownBy(() -> SeedText.check(seed)).hasMessageContaining("write it in full");
+  }
+
+  @Test
+  void butNotInACommentOrARecord() throws Exception {
+    SeedText.check(seed(";$INCLUDE a\n ; $GENERATE b\nc TXT $INCLUDE\n"));
+  }
+
+  @Test
+  void aSmallSeedIsPlainButForAnOriginOrManyWildcards() throws Exception {
+    assertThat(SeedText.check(seed("* A 192.0.2.1\n")).isPlain()).isTrue();
+    assertThat(SeedText.check(seed("()$origin a\n")).isPlain()).isFalse();
+    assertThat(SeedText.check(seed("*.\\042.".repeat(51))).isPlain()).isFalse();
   }
 
   @Test

@@ -59,15 +59,6 @@ class SlowZonesTest {
     assertThat(slow.find(zones)).isEmpty();
   }
 
-  @Test
-  void aSeedIsTriedBeforeNamedGetsIt() throws Exception {
-    Name ordinary = zone("ordinary.example.", LARGER.repeat(20)).zone();
-    Name endless = zone("endless.example.", LARGER.repeat(20) + ENDLESS).zone();
-
-    assertThat(slow.isSlowSeed(ordinary, files.file(ordinary))).isFalse();
-    assertThat(slow.isSlowSeed(endless, files.file(endless))).isTrue();
-  }
-
   private ZoneSpec zone(String name, String lines) throws IOException {
     ZoneSpec zone = new ZoneSpec(Name.fromConstantString(name), List.of(), List.of());
     Files.writeString(
