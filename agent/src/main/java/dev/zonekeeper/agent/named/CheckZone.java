@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.xbill.DNS.Name;
 
 /** Loads a zone as named would, but by {@code named-checkzone}, which holds up nobody. */
@@ -30,7 +31,7 @@ final class CheckZone {
   Duration timeToLoad(Name zone, Path file, Duration most)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + most.multipliedBy(LEAST_SHARE).toNanos();
-    Process loading = command(zone, file).redirectOutput(Redirect.DISCARD).start();
+    Process loading = command(zone, file, "-q").redirectOutput(Redirect.DISCARD).start();
     try {
       Duration taken = Duration.ZERO;
       while (taken.compareTo(most) <= 0
@@ -46,7 +47,7 @@ final class CheckZone {
 
   /** The records at the apex; none if the zone does not load. Blocks until it is loaded. */
   List<Data> apex(Name zone, Path file) throws IOException {
-    Process writing = command(zone, file, "-D").start();
+    Process writing = command(zone, file, "-q", "-D").start();
     try (BufferedReader lines = writing.inputReader(StandardCharsets.ISO_8859_1)) {
       List<Data> records = new ArrayList<>();
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -64,8 +65,25 @@ final class CheckZone {
     }
   }
 
+  /** What named would say of the first bad name, if it had written the zone and loaded it again. */
+  Optional<String> badNameWhenWritten(Name zone, Path file) throws IOException {
+    List<Process> both =
+        ProcessBuilder.startPipeline(
+            List.of(
+                command(zone, file, "-q", "-D"),
+                command(zone, Path.of("/dev/stdin"), "-kfail").redirectErrorStream(true)));
+    try (BufferedReader said = both.getLast().inputReader(StandardCharsets.ISO_8859_1)) {
+      return said.lines()
+          .filter(line -> line.endsWith("(check-names)"))
+          .findFirst()
+          .map(line -> line.replaceFirst(".*/dev/stdin:\\d+: ", ""));
+    } finally {
+      both.forEach(Process::destroyForcibly);
+    }
+  }
+
   private ProcessBuilder command(Name zone, Path file, String... options) {
-    List<String> words = new ArrayList<>(List.of(program.toString(), "-q", "-j"));
+    List<String> words = new ArrayList<>(List.of(program.toString(), "-j"));
     words.addAll(List.of("-inone", "-rignore", "-Tignore")); // as named is told
     words.addAll(List.of(options));
     words.addAll(List.of("--", zone.toString(), file.toString()));

@@ -47,6 +47,7 @@ public final class SeedText {
   private long octets;
   private long stars;
   private boolean hasOrigin;
+  private boolean hasGenericData;
 
   private SeedText(Path file) {
     this.file = file;
@@ -84,6 +85,11 @@ public final class SeedText {
   /** Whether named will load it in no time. An origin gives its labels to each line. */
   boolean isPlain() {
     return octets <= SMALL && stars <= FEW_STARS && !hasOrigin;
+  }
+
+  /** Whether it may have a record's data as octets (RFC 3597 section 5). */
+  boolean hasGenericData() {
+    return hasGenericData;
   }
 
   /** Whether it may have a record of that type. */
@@ -126,6 +132,7 @@ public final class SeedText {
               .formatted(file, MOST_NUMBERED_TYPES, word));
     }
     hasOrigin |= word.length() == ORIGIN.length() && ORIGIN.equalsIgnoreCase(word.toString());
+    hasGenericData |= "\\#".contentEquals(word);
     word.setLength(0);
   }
 

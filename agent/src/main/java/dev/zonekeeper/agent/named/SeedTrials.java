@@ -46,6 +46,12 @@ public final class SeedTrials {
       return Optional.of("named needs too long to load it, and others would wait");
     }
     ofAll = ofAll.plus(taken);
+    if (seed.hasGenericData()) { // named checks no names in that, until it has written them as such
+      Optional<String> bad = checkzone.badNameWhenWritten(zone, seed.file());
+      if (bad.isPresent()) {
+        return Optional.of("named would not load it again: " + bad.get());
+      }
+    }
     return seed.mentionsSigningState()
         ? aboutSigning(checkzone.apex(zone, seed.file()))
         : Optional.empty();

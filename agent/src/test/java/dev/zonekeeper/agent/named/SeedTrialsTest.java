@@ -64,6 +64,13 @@ class SeedTrialsTest {
     assertThat(objection(record + "\n")).isEmpty();
   }
 
+  @Test
+  void aNameThatOnlyTheFirstLeaderWouldTakeIsRefused() throws Exception {
+    assertThat(objection("m MX \\# 5 000a016100\n")).isEmpty();
+    assertThat(objection("m MX \\# 5 000a015f00\n").orElseThrow())
+        .endsWith("near '_.': bad name (check-names)");
+  }
+
   private Optional<String> objection(String lines) throws Exception {
     Path seed = folder.resolve("seed");
     Files.writeString(seed, "$TTL 60\n@ SOA ns. me. 1 60 60 60 60\n@ NS ns.\n" + lines);
