@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent;
 
+import dev.zonekeeper.agent.NotifyLine.Errand;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.dns.net.Addresses;
 import java.io.IOException;
@@ -27,14 +28,15 @@ import org.xbill.DNS.Type;
 
 /**
  * Tells secondaries that are no members of what has been committed: NOTIFY over UDP (RFC 1996),
- * repeated until it is answered. What is committed while one is on its way is one more, not many.
+ * repeated until it is answered.
  */
 final class ForeignNotifier {
   private static final Logger LOG = LoggerFactory.getLogger(ForeignNotifier.class);
   private static final int TRIES = 4;
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
 
-  private record Errand(Name zone, InetSocketAddress target) {}
+  /** After each: it takes a socket and a thread, and the processors are those of all zones. */
+  private static final Duration PAUSE = Duration.ofMillis(2);
 
   /**
    * The zones of a file that have such secondaries: it may have thousands, and each commit asks.
@@ -63,8 +65,7 @@ final class ForeignNotifier {
   }
 
   private final Supplier<ClusterFile> cluster;
-  private final Set<Errand> wanted = ConcurrentHashMap.newKeySet();
-  private final Set<Errand> running = ConcurrentHashMap.newKeySet();
+  private final NotifyLine line = new NotifyLine();
 
   /** Those of which that has been logged. */
   private final Set<Errand> failing = ConcurrentHashMap.newKeySet();
@@ -80,7 +81,7 @@ final class ForeignNotifier {
     targets()
         .byZone
         .getOrDefault(zone, List.of())
-        .forEach(target -> want(new Errand(zone, target)));
+        .forEach(target -> line.add(new Errand(zone, target)));
   }
 
   @SuppressWarnings("ReferenceEquality") // another object whenever it changes
@@ -95,31 +96,29 @@ final class ForeignNotifier {
     return known;
   }
 
-  private void want(Errand errand) {
-    wanted.add(errand);
-    if (running.add(errand)) {
-      Thread.ofVirtual().name("notify-" + errand.target).start(() -> run(errand));
+  /** Sends them, until interrupted. */
+  void run() throws InterruptedException {
+    while (!Thread.interrupted()) {
+      Errand errand = line.next();
+      Thread.ofVirtual().name("notify-" + errand.target()).start(() -> tell(errand));
+      Thread.sleep(PAUSE);
     }
   }
 
-  private void run(Errand errand) {
-    while (wanted.remove(errand)) {
-      try {
-        send(errand);
-        failing.remove(errand);
-      } catch (IOException e) {
-        if (failing.add(errand)) {
-          LOG.info(
-              "{} is not told of {}: {}",
-              Addresses.format(errand.target),
-              errand.zone,
-              e.toString());
-        }
+  private void tell(Errand errand) {
+    try {
+      send(errand);
+      failing.remove(errand);
+    } catch (IOException e) {
+      if (failing.add(errand)) {
+        LOG.info(
+            "{} is not told of {}: {}",
+            Addresses.format(errand.target()),
+            errand.zone(),
+            e.toString());
       }
-    }
-    running.remove(errand);
-    if (wanted.contains(errand)) {
-      want(errand);
+    } finally {
+      line.done(errand);
     }
   }
 
@@ -127,10 +126,10 @@ final class ForeignNotifier {
     Message notify = new Message();
     notify.getHeader().setOpcode(Opcode.NOTIFY);
     notify.getHeader().setFlag(Flags.AA);
-    notify.addRecord(Record.newRecord(errand.zone, Type.SOA, DClass.IN), Section.QUESTION);
+    notify.addRecord(Record.newRecord(errand.zone(), Type.SOA, DClass.IN), Section.QUESTION);
     byte[] bytes = notify.toWire();
     try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(errand.target);
+      socket.connect(errand.target());
       Duration patience = ANSWER_LIMIT;
       for (int i = 0; i < TRIES; i++) {
         socket.send(new DatagramPacket(bytes, bytes.length));

@@ -92,6 +92,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final ElectionLoop election;
   private final SharedAccess store;
   private final LeaseKeeper lease;
+  private final ForeignNotifier foreign;
   private final CommitDesk desk;
   private final Follow follow;
   private final NamedKeeper named;
@@ -128,7 +129,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             () -> hands.get().orElseThrow().others().all(),
             (to, errand) -> hands.get().orElseThrow().others().send(to, errand));
     this.lease = new LeaseKeeper(store, election::post, LEASE_LOOK);
-    ForeignNotifier foreign = new ForeignNotifier(parts.cluster()::current);
+    this.foreign = new ForeignNotifier(parts.cluster()::current);
     this.named =
         new NamedKeeper(
             parts.server(),
@@ -328,6 +329,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 })
             ::run);
     threads.start("leader-watch", this::watchLeaders);
+    threads.start("notify", foreign::run);
     threads.start("zones-again", member::makeUp);
     threads.start("show", this::show);
   }
