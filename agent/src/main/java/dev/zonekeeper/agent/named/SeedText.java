@@ -48,6 +48,7 @@ public final class SeedText {
   private long stars;
   private boolean hasOrigin;
   private boolean hasGenericData;
+  private boolean isAfterSigningState;
 
   private SeedText(Path file) {
     this.file = file;
@@ -87,7 +88,9 @@ public final class SeedText {
     return octets <= SMALL && stars <= FEW_STARS && !hasOrigin;
   }
 
-  /** Whether it may have a record's data as octets (RFC 3597 section 5). */
+  /**
+   * Whether it may have a record's data as octets (RFC 3597 section 5), but for a signing state.
+   */
   boolean hasGenericData() {
     return hasGenericData;
   }
@@ -132,7 +135,10 @@ public final class SeedText {
               .formatted(file, MOST_NUMBERED_TYPES, word));
     }
     hasOrigin |= word.length() == ORIGIN.length() && ORIGIN.equalsIgnoreCase(word.toString());
-    hasGenericData |= "\\#".contentEquals(word);
+    hasGenericData |= !isAfterSigningState && "\\#".contentEquals(word);
+    boolean isSigningState =
+        word.isEmpty() ? isAfterSigningState : SIGNING_STATE.contentEquals(word);
+    isAfterSigningState = isSigningState && (next == ' ' || next == '\t');
     word.setLength(0);
   }
 

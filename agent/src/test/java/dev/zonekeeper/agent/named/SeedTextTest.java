@@ -49,6 +49,12 @@ class SeedTextTest {
   }
 
   @Test
+  void theStateOfSigningIsNoReasonToLookForNamesInGenericData() throws Exception {
+    assertThat(SeedText.check(seed("@ TYPE65534\t \\# 0\n")).hasGenericData()).isFalse();
+    assertThat(SeedText.check(seed("@ MX ( ;TYPE65534 \n \\# 0 )\n")).hasGenericData()).isTrue();
+  }
+
+  @Test
   void aCommentMayEndInABackslash() throws Exception {
     SeedText.check(seed("a TXT \"b\\\\\"\n; c\\\n"));
   }
