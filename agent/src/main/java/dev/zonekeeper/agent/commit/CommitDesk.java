@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -32,6 +33,9 @@ public final class CommitDesk implements Commits {
 
   /** The same for another zone, which does not come back by itself once it is given up. */
   private static final int REFUSALS_OF_A_ZONE = 20;
+
+  /** Each is a datagram, and named drops what its socket has no room for, clients' updates too. */
+  static final int RAISES_AT_ONCE = 32;
 
   /** So many zones a member is told of at a time when a term begins. */
   private static final int FIRST_NEWS = 32;
@@ -74,6 +78,7 @@ public final class CommitDesk implements Commits {
   private final Map<String, Rests> rests = new ConcurrentHashMap<>();
   private final Admissions admissions;
   private final Raiser raiser;
+  private final Semaphore raises = new Semaphore(RAISES_AT_ONCE, true);
   private final Room room = Room.ofHeap();
   private final Room roomForMissed = Room.ofHeap();
 
@@ -527,6 +532,10 @@ public final class CommitDesk implements Commits {
 
   ZoneSource source() {
     return source;
+  }
+
+  Semaphore raises() {
+    return raises;
   }
 
   Room room() {

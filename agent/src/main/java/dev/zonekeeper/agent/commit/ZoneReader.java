@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,7 +113,7 @@ final class ZoneReader {
       term.lock().unlock();
     }
     try {
-      raiseNow(deadline);
+      raiseInTurn(deadline);
     } catch (IOException e) {
       throw new NotCommittedException(
           "zone " + zone + ": its serial cannot be raised into this epoch: " + e.getMessage(), e);
@@ -127,12 +128,29 @@ final class ZoneReader {
     }
   }
 
+  /** The catalog waits for no other zone: all wait for it. */
+  private void raiseInTurn(long deadline)
+      throws IOException, NotCommittedException, InterruptedException {
+    if (zone.equals(ZoneSpec.CATALOG)) {
+      raiseNow(deadline);
+    } else if (desk.raises().tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      try {
+        raiseNow(deadline);
+      } finally {
+        desk.raises().release();
+      }
+    } else {
+      throw new IOException("too many other zones are before it");
+    }
+  }
+
   private void raiseNow(long deadline)
       throws IOException, NotCommittedException, InterruptedException {
     long raisedIn;
     long appliedBefore;
     term.lock().lock();
     try {
+      term.failIfOver();
       raisedIn = line.epoch();
       appliedBefore = updates.applied();
     } finally {

@@ -19,10 +19,13 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -30,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,6 +144,39 @@ final class CommitDeskTest {
     desk.open(EPOCH);
 
     await().atMost(Duration.ofMinutes(1)).untilTrue(isCatalogRefused);
+  }
+
+  @Test
+  void few_zones_are_raised_at_a_time_and_the_catalog_waits_for_none() throws Exception {
+    Set<Name> atNamed = ConcurrentHashMap.newKeySet();
+    var answers = new CompletableFuture<Void>();
+    zone.onRead =
+        name -> {
+          if (!name.equals(ZoneSpec.CATALOG)) {
+            atNamed.add(name);
+            answers.join();
+          }
+        };
+    List<Name> names =
+        LongStream.range(0, 100).mapToObj(i -> Name.fromConstantString("z" + i + ".")).toList();
+    List<ZoneSpec> all = new ArrayList<>(names.stream().map(name -> spec(name, 0)).toList());
+    desk.zones(all, Set.of(), Set.of());
+    desk.open(EPOCH);
+
+    List<Thread> clients =
+        names.stream()
+            .map(name ->
+                Thread.startVirtualThread(new FutureTask<>(() -> desk.applying(name, Set.of()))))
+            .toList();
+    await().until(() -> atNamed.size() >= CommitDesk.RAISES_AT_ONCE);
+    await().until(() -> clients.stream().noneMatch(one -> one.getState() == Thread.State.RUNNABLE));
+    assertThat(atNamed).hasSize(CommitDesk.RAISES_AT_ONCE);
+    all.add(spec(ZoneSpec.CATALOG, 0));
+    desk.zones(all, Set.of(), Set.of());
+    desk.raiseCatalog(SYNC_TIMEOUT);
+
+    answers.complete(null);
+    await().until(() -> atNamed.size() == names.size());
   }
 
   /** named may have got the zone before it came to the update. */
@@ -735,9 +772,11 @@ final class CommitDeskTest {
     private final AtomicLong serial = new AtomicLong(ZoneSerial.firstOf(EPOCH).value());
     private final AtomicInteger failures = new AtomicInteger();
     private final Queue<ZoneSerial> asOf = new ConcurrentLinkedQueue<>();
+    private volatile Consumer<Name> onRead = _ -> {};
 
     @Override
     public Read read(Name zone, Optional<SOARecord> base) {
+      onRead.accept(zone);
       SOARecord now = soa(serial.getAndAdd(counts.get() ? 1 : 0));
       return new Read(
           now,
