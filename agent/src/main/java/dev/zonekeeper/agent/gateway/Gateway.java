@@ -147,7 +147,7 @@ public final class Gateway {
     this.isFull = isFull;
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
-    this.waitingRoom = new WaitingRoom(counters.limits(), settings.namedTimeout(), nanoTime);
+    this.waitingRoom = new WaitingRoom(counters.limits(), settings.namedTimeout());
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }

@@ -37,10 +37,6 @@ final class Portions<K> {
     free += amount;
   }
 
-  synchronized int takenBy(K whose) {
-    return taken.getOrDefault(whose, 0);
-  }
-
   /** Who has the most; somebody given if nobody has any. */
   synchronized K greediest(K otherwise) {
     return taken.entrySet().stream()

@@ -6,11 +6,9 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.xbill.DNS.Name;
 
@@ -31,15 +29,6 @@ final class WaitingRoom {
   private static final int UPDATES_OF_STRANGERS = 240;
   private static final int QUERIES_OF_STRANGERS = 2_000;
   private static final int TIMES = 3;
-
-  /**
-   * Seats of a key that has lately been turned away: as many as named has use for. With thousands
-   * that wait and thousands that come again, a leader collects garbage for so long that it is
-   * deposed.
-   */
-  static final int OF_A_FLOOD = 1_000;
-
-  static final Duration LATELY = Duration.ofSeconds(10);
 
   /**
    * In large updates of one key that are under way, and a third more in those of all keys: some
@@ -91,18 +80,13 @@ final class WaitingRoom {
   private final Portions<Optional<Name>> longMessagesOfStrangers =
       new Portions<>(MOST_OCTETS_OF_A_KEY / 2, 1);
 
-  /** When each was turned away last. */
-  private final Map<Optional<Name>, Long> turnedAway = new ConcurrentHashMap<>();
-
-  private final LongSupplier nanoTime;
   private final Duration patience;
   private final AtLimit limits;
 
   /**
    * @param patience how long a large update waits for room; no other message does
    */
-  WaitingRoom(AtLimit limits, Duration patience, LongSupplier nanoTime) {
-    this.nanoTime = nanoTime;
+  WaitingRoom(AtLimit limits, Duration patience) {
     this.limits = limits;
     this.patience = patience;
   }
@@ -159,29 +143,19 @@ final class WaitingRoom {
       }
       Optional<Name> key = signer.get();
       if (key.isPresent()) {
-        if (isFlood(key) || !sitsAs(key, ofKeys)) {
-          turnedAway.put(key, nanoTime.getAsLong());
-          throw noSeat(() -> Gateway.nameOf(ofKeys.greediest(key)));
-        }
-      } else if (!sitsAs(from, ofStrangers)) {
-        throw noSeat(() -> "address " + ofStrangers.greediest(from).getHostAddress());
+        sitAs(key, ofKeys, Gateway::nameOf);
+      } else {
+        sitAs(from, ofStrangers, address -> "address " + address.getHostAddress());
       }
     }
 
-    private boolean isFlood(Optional<Name> key) {
-      Long last = turnedAway.get(key);
-      return last != null
-          && nanoTime.getAsLong() - last < LATELY.toNanos()
-          && ofKeys.takenBy(key) >= OF_A_FLOOD;
-    }
-
-    private <K> boolean sitsAs(K who, Portions<K> seats) {
-      return seats.take(who, 1) && toGiveBack.add(() -> seats.giveBack(who, 1));
-    }
-
-    private NoRoomException noSeat(Supplier<String> greediest) {
-      limits.reached(AtLimit.Limit.MESSAGES, greediest);
-      return new NoRoomException("too many messages of this key or address are under way");
+    private <K> void sitAs(K who, Portions<K> seats, Function<K, String> inWords)
+        throws NoRoomException {
+      if (!seats.take(who, 1)) {
+        limits.reached(AtLimit.Limit.MESSAGES, () -> inWords.apply(seats.greediest(who)));
+        throw new NoRoomException("too many messages of this key or address are under way");
+      }
+      toGiveBack.add(() -> seats.giveBack(who, 1));
     }
 
     private void takeNames() throws NoRoomException, InterruptedException {

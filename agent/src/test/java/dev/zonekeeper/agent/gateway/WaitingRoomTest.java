@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 
 class WaitingRoomTest {
-  private long now;
   private final WaitingRoom room =
-      new WaitingRoom(new AtLimit(new SimpleMeterRegistry(), () -> 0), Duration.ZERO, () -> now);
+      new WaitingRoom(new AtLimit(new SimpleMeterRegistry(), () -> 0), Duration.ZERO);
 
   @Test
   void queries_without_a_key_leave_seats_for_other_addresses_and_for_keys() {
@@ -36,35 +33,6 @@ class WaitingRoomTest {
     }
 
     assertThat(getsSeat(Optional.empty(), "192.0.2.1")).isTrue();
-  }
-
-  @Test
-  void a_key_that_is_turned_away_has_fewer_seats_until_that_has_stopped() {
-    assertThat(seatsOf("flood.")).isEqualTo(5_056);
-
-    for (int i = 0; i < 3; i++) {
-      now += WaitingRoom.LATELY.toNanos() - 1;
-      assertThat(seatsOf("flood.")).isEqualTo(256 + WaitingRoom.OF_A_FLOOD);
-    }
-    assertThat(seatsOf("other.")).isEqualTo(5_056);
-
-    now += WaitingRoom.LATELY.toNanos();
-    assertThat(seatsOf("flood.")).isEqualTo(5_056);
-  }
-
-  /** Takes seats until it is turned away, and gives them back. */
-  private int seatsOf(String key) {
-    List<WaitingRoom.Seat> taken = new ArrayList<>();
-    try {
-      while (true) {
-        var seat = room.seat(new byte[12], () -> Optional.of(Name.fromConstantString(key)));
-        seat.takeForQuery(InetAddress.getLoopbackAddress());
-        taken.add(seat);
-      }
-    } catch (WaitingRoom.NoRoomException e) {
-      taken.forEach(WaitingRoom.Seat::close);
-      return taken.size();
-    }
   }
 
   private boolean getsSeat(Optional<Name> key, String address) {
