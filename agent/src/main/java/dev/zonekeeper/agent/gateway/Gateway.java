@@ -76,10 +76,6 @@ public final class Gateway {
           "it was answered before, and what it is about has changed since, or may have; to do it"
               + " once more, sign it anew");
 
-  private static final Answer MAY_BE_OLD =
-      Answer.notTaken(
-          "this member stood still, and the update may have waited for long; sign it anew");
-
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
   private static final String NOT_TRANSFERABLE =
@@ -133,7 +129,8 @@ public final class Gateway {
         new LeaderRoute(leadership, forwarding::toAsk, settings.writeHold(), counters, nanoTime);
     this.leadership = leadership;
     this.commits = commits;
-    this.updates = new UpdatePath(route, commits, forUpdates, settings, counters);
+    var relay = new UpdateRelay(hasJustWoken, settings, counters);
+    this.updates = new UpdatePath(route, relay, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(
             toAsk, commits, new ServedZones(zones), forQueries, settings, counters, nanoTime);
@@ -301,7 +298,7 @@ public final class Gateway {
       Request request, Peek.Readable update, Exchange exchange, Origin origin)
       throws InterruptedException {
     if (hasJustWoken.getAsBoolean()) {
-      return Optional.of(MAY_BE_OLD);
+      return Optional.of(UpdateRelay.MAY_BE_OLD);
     }
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);

@@ -4,6 +4,7 @@ import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The way of a message to whoever leads: handled here, forwarded, or held until there is a leader.
@@ -72,8 +73,7 @@ final class LeaderRoute {
    * attempt takes: an update that is sent on after its client has given up may undo the next one.
    */
   Answer take(Origin origin, Attempt attempt) throws InterruptedException {
-    Duration hold = origin == Origin.CLIENT ? writeHold : writeHold.dividedBy(PEER_HOLD_FRACTION);
-    long deadline = nanoTime.getAsLong() + hold.toNanos();
+    Supplier<Duration> hold = holdFromNow(origin);
     Duration pause = FIRST_PAUSE;
     boolean held = false;
     while (true) {
@@ -100,7 +100,7 @@ final class LeaderRoute {
         why = e.getMessage();
         pause = min(pause.multipliedBy(2), LONGEST_PAUSE);
       }
-      Duration left = Duration.ofNanos(deadline - nanoTime.getAsLong());
+      Duration left = hold.get();
       if (!left.isPositive()) {
         return Answer.notLeader(inFull(why, view));
       }
@@ -110,6 +110,13 @@ final class LeaderRoute {
       }
       leadership.awaitOther(view, min(wait, left));
     }
+  }
+
+  /** Tells what is left of the hold of a message that has just arrived; at last less than none. */
+  Supplier<Duration> holdFromNow(Origin origin) {
+    Duration hold = origin == Origin.CLIENT ? writeHold : writeHold.dividedBy(PEER_HOLD_FRACTION);
+    long deadline = nanoTime.getAsLong() + hold.toNanos();
+    return () -> Duration.ofNanos(deadline - nanoTime.getAsLong());
   }
 
   private static String inFull(String why, Leadership.View view) {

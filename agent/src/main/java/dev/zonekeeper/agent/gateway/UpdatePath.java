@@ -8,13 +8,16 @@ import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
 
   private final LeaderRoute route;
+  private final UpdateRelay relay;
   private final Commits commits;
   private final Updates updates;
   private final GatewaySettings settings;
@@ -33,7 +36,7 @@ final class UpdatePath {
   private final Crowd crowd;
 
   /** By the name of the key alone: of what is not signed with it few get this far. */
-  private record Writer(NameKey zone, Optional<NameKey> key) {
+  record Writer(NameKey zone, Optional<NameKey> key) {
     Writer(Peek.Readable update) {
       this(new NameKey(update.name()), update.tsigKey().map(NameKey::new));
     }
@@ -41,11 +44,13 @@ final class UpdatePath {
 
   UpdatePath(
       LeaderRoute route,
+      UpdateRelay relay,
       Commits commits,
       Updates updates,
       GatewaySettings settings,
       GatewayCounters counters) {
     this.route = route;
+    this.relay = relay;
     this.commits = commits;
     this.updates = updates;
     this.settings = settings;
@@ -53,12 +58,12 @@ final class UpdatePath {
     int most = settings.updatesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
-    int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
-    this.ofWriters = new Shares<>(most, any, waiting, waiting, bytes);
-    this.ofKeys = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
+    this.ofWriters = settings.ofEach(most);
+    this.ofKeys = settings.ofEach(settings.updatesOfAKey());
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
     this.inAnyCase = new Allowances<>(most / 6);
-    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
+    Crowd here = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
+    this.crowd = Crowd.inTwoSteps(relay.crowd(), here);
     counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
@@ -75,20 +80,22 @@ final class UpdatePath {
       Consumer<Leadership.View> asked,
       Runnable judged)
       throws InterruptedException {
+    Writer writer = new Writer(update);
+    Supplier<Duration> hold = route.holdFromNow(origin);
     return route.take(
         origin,
         new LeaderRoute.Attempt() {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(request, new Writer(update), view, judged);
+            return apply(request, writer, view, judged);
           }
 
           @Override
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
             asked.accept(view);
-            return forward(request.message(), leader);
+            return relay.take(request.message(), writer, hold, view.member(), leader);
           }
         });
   }
@@ -138,20 +145,5 @@ final class UpdatePath {
     } catch (OutcomeUnknownException e) {
       return Answer.unknown(ExtendedError.OTHER, e.getMessage());
     }
-  }
-
-  private Answer forward(byte[] message, DnsPool leader)
-      throws NotSentException, InterruptedException {
-    counters.forwarded();
-    byte[] answer;
-    try {
-      answer = leader.exchange(message, settings.forwardTimeout());
-    } catch (OutcomeUnknownException e) {
-      return Answer.unknown(
-          ExtendedError.NETWORK_ERROR,
-          "the leader did not answer; the update may have been applied");
-    }
-    Optional<PeerSignal> signal = PeerSignal.of(answer);
-    return signal.isPresent() ? signal.get().orRetry() : new Answer.Relayed(answer);
   }
 }

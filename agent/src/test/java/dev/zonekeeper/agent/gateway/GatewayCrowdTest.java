@@ -145,6 +145,89 @@ class GatewayCrowdTest {
     assertThat(leader.named.received()).hasSize(7);
   }
 
+  @Test
+  void aStandbyPassesOnFewUpdatesOfAKeyAtATimeAndThoseOfOthersAtOnce() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = scene.standby(patient().withBounds(6, CLIENTS), leader);
+    Client greedy = scene.tcp(standby);
+    for (int id = 1; id <= 30; id++) {
+      Update update = new Update(Name.fromString("zone" + id % 3 + "."));
+      update.getHeader().setID(id);
+      greedy.send(Scene.signed(update));
+    }
+    await().until(() -> standby.queued("update") == 23 && leader.named.working() == 7);
+
+    assertThat(Wire.rcode(scene.tcp(standby).ask(signed(0, "other.")))).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.named.received()).hasSize(8);
+
+    over.countDown();
+    for (int id = 1; id <= 30; id++) {
+      assertThat(Wire.rcode(greedy.receive())).isEqualTo(Rcode.NOERROR);
+    }
+  }
+
+  @Test
+  void anUpdateWaitsAtAStandbyNoLongerThanItIsHeld() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = standbyWithoutAPlace(patient().withWriteHold(Scene.SHORT), leader);
+
+    byte[] answer = scene.udp(standby).ask(Scene.signed(Wire.withEdns(Wire.update(0), 1232)));
+
+    assertThat(Wire.why(answer)).isEqualTo("too many messages are waiting");
+    assertThat(standby.count("zonekeeper_limits_reached", "limit", "updates")).isEqualTo(1);
+    assertThat(leader.named.received()).hasSize(1);
+  }
+
+  @Test
+  void whatWaitedAtAStandbyWhileThatStoodStillIsNotPassedOn() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = standbyWithoutAPlace(patient(), leader);
+    Client client = scene.udp(standby);
+    client.send(Scene.signed(Wire.withEdns(Wire.update(0), 1232)));
+    await().until(() -> standby.queued("update") == 1);
+
+    standby.hasJustWoken.set(true);
+    over.countDown();
+
+    assertThat(Wire.why(client.receive())).contains("stood still");
+    assertThat(leader.named.received()).hasSize(1);
+  }
+
+  @Test
+  void whatWaitedAtAStandbyGoesToTheNextLeader() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = standbyWithoutAPlace(patient(), leader);
+    Client client = scene.udp(standby);
+    client.send(Scene.signed(Wire.update(0)));
+    await().until(() -> standby.queued("update") == 1);
+
+    leader.peers.close();
+    standby.leads();
+
+    assertThat(Wire.rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void whatAnOldLeaderHasNotAnsweredTakesNoPlaceAtTheNext() throws Exception {
+    Member standby = standbyWithoutAPlace(patient(), answeringOnlyNumberZero(AT_NAMED));
+
+    standby.knows("next", scene.leader(patient()));
+    standby.follows("next");
+    byte[] passedOn = scene.udp(standby).ask(Scene.signed(Wire.update(2)));
+    standby.leads();
+    byte[] taken = scene.udp(standby).ask(Scene.signed(Wire.update(3)));
+
+    assertThat(List.of(passedOn, taken)).map(Wire::rcode).containsOnly(Rcode.NOERROR);
+    assertThat(standby.count("zonekeeper_gateway_failures", "effect", "unknown")).isZero();
+  }
+
+  private Member standbyWithoutAPlace(GatewaySettings settings, Member leader) throws IOException {
+    Member standby = scene.standby(settings.withBounds(1, CLIENTS), leader);
+    scene.udp(standby).send(Scene.signed(Wire.update(1)));
+    await().until(() -> leader.named.working() == 1);
+    return standby;
+  }
+
   /** Half at each port, until all but those that get a seat are turned away. */
   private void flood(Member member, int messages, int seated, IntFunction<byte[]> message)
       throws IOException {
