@@ -4,7 +4,6 @@ import dev.zonekeeper.agent.commit.CommitDesk;
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.named.BadConfiguration;
-import dev.zonekeeper.agent.named.SeedText;
 import dev.zonekeeper.agent.named.SeedTrials;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
@@ -173,29 +172,36 @@ final class NewZones {
       throws IOException, InterruptedException {
     List<CatalogZone> seeded = new ArrayList<>();
     parts.files().beginNoMore();
-    SeedTrials trials = new SeedTrials(parts.server().tools(), SeedTrials.ALLOWANCE);
-    for (CatalogZone zone : added) {
-      if (trials.areEnough()) {
-        break;
-      }
-      Name name = zone.spec().zone();
-      Optional<Path> seed = wish.zones().get(name).seed();
-      if (seed.isEmpty()) {
-        refused.add(name, "it has no seed to begin from", wish);
-        continue;
-      }
-      try {
-        SeedText text = parts.files().begin(name, zone.spec().id(), seed.get());
-        trials
-            .objection(name, text)
-            .ifPresentOrElse(why -> refused.add(name, why, wish), () -> seeded.add(zone));
-      } catch (IOException e) {
-        String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
-        refused.add(name, "its seed cannot be used: " + why, wish);
+    try (var trials =
+        new SeedTrials(parts.server().tools(), SeedTrials.ALLOWANCE, parts.files().scratch())) {
+      for (CatalogZone zone : added) {
+        if (!trials.areEnough() && begins(zone.spec(), trials, wish)) {
+          seeded.add(zone);
+        }
       }
     }
     parts.files().force();
     return seeded;
+  }
+
+  /** Puts its first file in place, or refuses it. */
+  private boolean begins(ZoneSpec zone, SeedTrials trials, Wish wish) throws InterruptedException {
+    Name name = zone.zone();
+    Optional<Path> seed = wish.zones().get(name).seed();
+    if (seed.isEmpty()) {
+      refused.add(name, "it has no seed to begin from", wish);
+      return false;
+    }
+    try {
+      parts.files().begin(name, zone.id(), trials.firstFile(name, seed.get()));
+      return true;
+    } catch (SeedTrials.Unfit e) {
+      refused.add(name, e.getMessage(), wish);
+    } catch (IOException e) {
+      String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
+      refused.add(name, "its seed cannot be used: " + why, wish);
+    }
+    return false;
   }
 
   /**

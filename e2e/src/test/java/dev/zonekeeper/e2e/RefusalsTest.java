@@ -1,5 +1,6 @@
 package dev.zonekeeper.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.e2e.LocalCluster.Signal;
@@ -58,6 +59,26 @@ final class RefusalsTest {
       await()
           .atMost(LocalCluster.START)
           .until(() -> !cluster.logs().mentions(next, "and others would wait").isEmpty());
+    }
+  }
+
+  @Test
+  void a_seed_that_only_the_first_leader_would_load_is_refused() throws IOException {
+    try (LocalCluster cluster = LocalCluster.up("--primaries", "2", "--secondaries", "0")) {
+      Path glue = cluster.dir().resolve("glue.zone");
+      Files.writeString(glue, SEED + "sub NS @\n@ DS 1 13 2 " + "ab".repeat(32) + "\n");
+      Path generic = cluster.dir().resolve("generic.zone");
+      Files.writeString(generic, SEED + "m MX \\# 5 000a015f00\n");
+
+      askFor(cluster, "glue.example", glue);
+      askFor(cluster, "generic.example", generic);
+
+      await()
+          .atMost(LocalCluster.START)
+          .untilAsserted(() ->
+              assertThat(cluster.zonekeeper("local status").out())
+                  .containsPattern("glue.example .*named does not load it")
+                  .containsPattern("generic.example .*named does not load it"));
     }
   }
 

@@ -9,17 +9,30 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.xbill.DNS.Name;
 
 /** Loads a zone as named would, but by {@code named-checkzone}, which holds up nobody. */
 final class CheckZone {
-  /** A try that gets less of a processor than one part in so many is ended, and tells nothing. */
+  /** A try that gets less of a processor than one part in so many is given up, too. */
   private static final int LEAST_SHARE = 10;
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+  private static final String AS_A_PRIMARY = "-kfail";
 
-  /** A record's type, and its data as in a zone file. */
-  record Data(String type, String text) {}
+  /** Warnings, and what is said after any error. */
+  private static final Pattern NO_REASON =
+      Pattern.compile(
+          "ignoring out-of-zone data|TTL set to prior TTL|loading from master file|not loaded due to");
+
+  enum End {
+    DONE,
+    FAILED,
+    GIVEN_UP
+  }
+
+  /** How one went, and its processor time, to 0.1 s. */
+  record Try(End end, Duration taken) {}
 
   private final Path program;
 
@@ -27,64 +40,55 @@ final class CheckZone {
     this.program = tools.checkzone();
   }
 
-  /** The processor time, to 0.1 s. It is given up when that is more than the most. */
+  /**
+   * With its journal: the processor time, to 0.1 s. It is given up when that is more than the most.
+   */
   Duration timeToLoad(Name zone, Path file, Duration most)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + most.multipliedBy(LEAST_SHARE).toNanos();
-    Process loading = command(zone, file, "-q").redirectOutput(Redirect.DISCARD).start();
-    try {
-      Duration taken = Duration.ZERO;
-      while (taken.compareTo(most) <= 0
-          && !loading.waitFor(LOOK_EVERY)
-          && System.nanoTime() - deadline < 0) {
-        taken = loading.info().totalCpuDuration().orElse(taken);
-      }
-      return taken;
+    return run(command(zone, file, "-q", "-j").redirectOutput(Redirect.DISCARD), most).taken();
+  }
+
+  /** Loads it as a primary, and writes it as named does. */
+  Try write(Name zone, Path file, Duration most, Path to) throws IOException, InterruptedException {
+    return run(command(zone, file, AS_A_PRIMARY, "-q", "-D").redirectOutput(to.toFile()), most);
+  }
+
+  /** Why a primary does not load it; empty if it does. Blocks for as long as that takes. */
+  Optional<String> complaint(Name zone, Path file) throws IOException, InterruptedException {
+    Process loading = command(zone, file, AS_A_PRIMARY).redirectErrorStream(true).start();
+    try (BufferedReader said = loading.inputReader(StandardCharsets.ISO_8859_1)) {
+      String last =
+          said.lines()
+              .filter(line -> !NO_REASON.matcher(line).find())
+              .reduce("errors", (_, next) -> next)
+              .replaceFirst(".*?" + Pattern.quote(file + ":"), "line ");
+      return loading.waitFor() == 0 ? Optional.empty() : Optional.of(last);
     } finally {
       loading.destroyForcibly();
     }
   }
 
-  /** The records at the apex; none if the zone does not load. Blocks until it is loaded. */
-  List<Data> apex(Name zone, Path file) throws IOException {
-    Process writing = command(zone, file, "-q", "-D").start();
-    try (BufferedReader lines = writing.inputReader(StandardCharsets.ISO_8859_1)) {
-      List<Data> records = new ArrayList<>();
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        String[] fields = line.split("\\s+", 5); // owner, TTL, class, type, data
-        if (fields.length == 5 && !line.startsWith(";")) {
-          if (!Name.fromString(fields[0]).equals(zone)) {
-            break;
-          }
-          records.add(new Data(fields[3], fields[4]));
+  private static Try run(ProcessBuilder command, Duration most)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + most.multipliedBy(LEAST_SHARE).toNanos();
+    Process loading = command.start();
+    try {
+      Duration taken = Duration.ZERO;
+      while (!loading.waitFor(LOOK_EVERY)) {
+        taken = loading.info().totalCpuDuration().orElse(taken);
+        if (taken.compareTo(most) > 0 || System.nanoTime() - deadline > 0) {
+          return new Try(End.GIVEN_UP, taken);
         }
       }
-      return records;
+      return new Try(loading.exitValue() == 0 ? End.DONE : End.FAILED, taken);
     } finally {
-      writing.destroyForcibly();
-    }
-  }
-
-  /** What named would say of the first bad name, if it had written the zone and loaded it again. */
-  Optional<String> badNameWhenWritten(Name zone, Path file) throws IOException {
-    List<Process> both =
-        ProcessBuilder.startPipeline(
-            List.of(
-                command(zone, file, "-q", "-D"),
-                command(zone, Path.of("/dev/stdin"), "-kfail").redirectErrorStream(true)));
-    try (BufferedReader said = both.getLast().inputReader(StandardCharsets.ISO_8859_1)) {
-      return said.lines()
-          .filter(line -> line.endsWith("(check-names)"))
-          .findFirst()
-          .map(line -> line.replaceFirst(".*/dev/stdin:\\d+: ", ""));
-    } finally {
-      both.forEach(Process::destroyForcibly);
+      loading.destroyForcibly();
     }
   }
 
   private ProcessBuilder command(Name zone, Path file, String... options) {
-    List<String> words = new ArrayList<>(List.of(program.toString(), "-j"));
-    words.addAll(List.of("-inone", "-rignore", "-Tignore")); // as named is told
+    List<String> words = new ArrayList<>(List.of(program.toString()));
+    words.addAll(List.of("-inone", "-rignore", "-Tignore", "-mignore", "-Wignore")); // as named
     words.addAll(List.of(options));
     words.addAll(List.of("--", zone.toString(), file.toString()));
     return new ProcessBuilder(words).redirectError(Redirect.DISCARD);

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What has to be known of a seed before named loads it, as far as its text tells. Of each line and
- * word the start alone is kept: a file that is none of a zone may be one word.
+ * What a seed must not have, as far as its text tells: not even {@code named-checkzone} gets it
+ * then. Of each line and word the start alone is kept: a file that is none of a zone may be one
+ * word.
  */
-public final class SeedText {
+final class SeedText {
   /**
-   * Another file could change later. And named checks no names that it generates itself: only the
-   * first leader might load them.
+   * Another file could be any of the leader's, and a short line could generate records without end.
    */
   private static final Pattern NOT_IN_FULL = Pattern.compile("(?i)[$](INCLUDE|GENERATE)");
 
@@ -25,17 +25,7 @@ public final class SeedText {
   /** The time in which named loads a name grows with the square of its types. */
   static final int MOST_NUMBERED_TYPES = 500;
 
-  /** BIND's private type for signing that is under way: {@code sig-signing-type}. */
-  static final String SIGNING_STATE = "TYPE65534";
-
-  /** To load no more octets takes less than to start a program that tries it, as a rule. */
-  private static final int SMALL = 16 << 10;
-
-  /** But for many labels {@code *}, in whatever spelling: each takes named 30 µs. */
-  private static final int FEW_STARS = 100;
-
   private static final int START = "TYPE+65535".length();
-  private static final String ORIGIN = "$ORIGIN";
   private static final int PART = 8192;
 
   private final Path file;
@@ -44,11 +34,6 @@ public final class SeedText {
   private final Set<String> types = new HashSet<>();
   private boolean lineHasQuotes;
   private char last;
-  private long octets;
-  private long stars;
-  private boolean hasOrigin;
-  private boolean hasGenericData;
-  private boolean isAfterSigningState;
 
   private SeedText(Path file) {
     this.file = file;
@@ -59,7 +44,10 @@ public final class SeedText {
    *
    * @throws IOException it has such a thing, or cannot be read
    */
-  static SeedText check(Path seed) throws IOException {
+  static void check(Path seed) throws IOException {
+    if (!Files.isRegularFile(seed)) {
+      throw new IOException(seed + " is not there, or is no file");
+    }
     SeedText text = new SeedText(seed);
     try (InputStream in = Files.newInputStream(seed)) {
       for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
@@ -67,37 +55,9 @@ public final class SeedText {
           text.inLine((char) octet);
           text.inWord((char) octet);
           text.inQuotes((char) octet);
-          text.stars += octet == '*' || octet == '\\' ? 1 : 0;
         }
-        text.octets += part.length;
       }
     }
-    return text;
-  }
-
-  Path file() {
-    return file;
-  }
-
-  long octets() {
-    return octets;
-  }
-
-  /** Whether named will load it in no time. An origin gives its labels to each line. */
-  boolean isPlain() {
-    return octets <= SMALL && stars <= FEW_STARS && !hasOrigin;
-  }
-
-  /**
-   * Whether it may have a record's data as octets (RFC 3597 section 5), but for a signing state.
-   */
-  boolean hasGenericData() {
-    return hasGenericData;
-  }
-
-  /** Whether it may have a record of that type. */
-  boolean mentionsSigningState() {
-    return types.stream().anyMatch(SIGNING_STATE::equalsIgnoreCase);
   }
 
   /** To named a directive may stand in quotes, and after parentheses and the blanks behind them. */
@@ -134,11 +94,6 @@ public final class SeedText {
           "%s has more than %d different types such as %s, and others would wait"
               .formatted(file, MOST_NUMBERED_TYPES, word));
     }
-    hasOrigin |= word.length() == ORIGIN.length() && ORIGIN.equalsIgnoreCase(word.toString());
-    hasGenericData |= !isAfterSigningState && "\\#".contentEquals(word);
-    boolean isSigningState =
-        word.isEmpty() ? isAfterSigningState : SIGNING_STATE.contentEquals(word);
-    isAfterSigningState = isSigningState && (next == ' ' || next == '\t');
     word.setLength(0);
   }
 

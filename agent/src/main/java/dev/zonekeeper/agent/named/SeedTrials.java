@@ -1,60 +1,88 @@
 package dev.zonekeeper.agent.named;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.xbill.DNS.Name;
 
 /**
- * Tries the seeds that named is to load in one go. Once it has begun with one nothing stops it, and
- * other zones wait for the same thread.
+ * Tries the seeds that named is to load in one go: once it has begun with one nothing stops it, and
+ * other zones wait for the same thread. named gets each as it would write it, so the first leader
+ * loads what all members will. What it takes of a file depends on its role, on the order of the
+ * lines, and on their spelling.
  */
-public final class SeedTrials {
+public final class SeedTrials implements AutoCloseable {
   /** The processor time that a seed may need, and a second for each MB. */
   public static final Duration ALLOWANCE = Duration.ofSeconds(5);
 
-  /** Some three times what the shortest records take. */
+  /** Some twice what the shortest records take. */
   private static final Duration OF_AN_OCTET = Duration.ofNanos(1_000);
+
+  /** BIND's private type for signing that is under way: {@code sig-signing-type}. */
+  private static final String SIGNING_STATE = "TYPE65534";
 
   /** Algorithm, key tag, whether it is taken out, whether that is done. Algorithm 0: of NSEC3. */
   private static final Pattern SIGNING_IS_DONE =
       Pattern.compile("\\\\# 5 (?!00)\\p{XDigit}{8}(?!00)\\p{XDigit}{2}");
 
+  /** named must not get a seed; the message says why. */
+  public static final class Unfit extends Exception {
+    private Unfit(String why) {
+      super(why);
+    }
+  }
+
   private final CheckZone checkzone;
   private final Duration allowance;
+  private final Path written;
   private Duration ofAll = Duration.ZERO;
 
   /**
    * None is tried yet.
    *
    * @param allowance {@link #ALLOWANCE}, but in tests
+   * @param scratch a file for this alone, until it is closed
    */
-  public SeedTrials(NamedTools tools, Duration allowance) {
+  public SeedTrials(NamedTools tools, Duration allowance, Path scratch) {
     this.checkzone = new CheckZone(tools);
     this.allowance = allowance;
+    this.written = scratch;
   }
 
-  /** Why named must not get it; empty if it may. */
-  public Optional<String> objection(Name zone, SeedText seed)
-      throws IOException, InterruptedException {
-    Duration most = allowance.plus(OF_AN_OCTET.multipliedBy(seed.octets()));
-    boolean isPlain = seed.isPlain() && !zone.toString().contains("*");
-    Duration taken = isPlain ? Duration.ZERO : checkzone.timeToLoad(zone, seed.file(), most);
-    if (taken.compareTo(most) > 0) {
-      return Optional.of("named needs too long to load it, and others would wait");
+  /**
+   * The file that a zone is to begin from; it is there until the next is asked for.
+   *
+   * @param seed a zone file whose relative names are relative to the zone
+   * @throws IOException it cannot be read, or has what {@link SeedText} refuses
+   */
+  public Path firstFile(Name zone, Path seed) throws Unfit, IOException, InterruptedException {
+    SeedText.check(seed);
+    if (BareSeed.is(zone, seed)) {
+      return seed;
     }
-    ofAll = ofAll.plus(taken);
-    if (seed.hasGenericData()) { // named checks no names in that, until it has written them as such
-      Optional<String> bad = checkzone.badNameWhenWritten(zone, seed.file());
-      if (bad.isPresent()) {
-        return Optional.of("named would not load it again: " + bad.get());
-      }
+    Files.deleteIfExists(written); // a try of an agent that was killed may still write to it
+    Duration most = allowance.plus(OF_AN_OCTET.multipliedBy(Files.size(seed)));
+    CheckZone.Try tried = checkzone.write(zone, seed, most, written);
+    ofAll = ofAll.plus(tried.taken());
+    if (tried.end() == CheckZone.End.GIVEN_UP) {
+      throw new Unfit("named needs too long to load it, and others would wait");
     }
-    return seed.mentionsSigningState()
-        ? aboutSigning(checkzone.apex(zone, seed.file()))
-        : Optional.empty();
+    if (tried.end() == CheckZone.End.FAILED) {
+      throw new Unfit(
+          checkzone
+              .complaint(zone, seed)
+              .map("named does not load it: "::concat)
+              .orElse("named-checkzone cannot write it to " + written));
+    }
+    if (isBeingSigned(zone)) {
+      throw new Unfit(
+          "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done");
+    }
+    return written;
   }
 
   /** Whether those so far take half the allowance together: more should wait for the next go. */
@@ -66,15 +94,26 @@ public final class SeedTrials {
    * named goes on with what another had begun, also without keys and in a zone that takes no
    * updates: a chain of NSEC3 in one piece, for minutes.
    */
-  private static Optional<String> aboutSigning(List<CheckZone.Data> apex) {
-    if (apex.isEmpty()) {
-      return Optional.of("named-checkzone does not load it");
+  private boolean isBeingSigned(Name zone) throws IOException {
+    try (BufferedReader lines = Files.newBufferedReader(written, StandardCharsets.ISO_8859_1)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        String[] fields = line.split("\\s+", 5); // owner, TTL, class, type, data
+        if (fields.length < 5 || line.startsWith(";")) {
+          continue;
+        }
+        if (!Name.fromString(fields[0]).equals(zone)) {
+          return false; // the apex comes first
+        }
+        if (fields[3].equals(SIGNING_STATE) && !SIGNING_IS_DONE.matcher(fields[4]).matches()) {
+          return true;
+        }
+      }
+      return false;
     }
-    return apex.stream()
-        .filter(record -> record.type().equals(SeedText.SIGNING_STATE))
-        .filter(record -> !SIGNING_IS_DONE.matcher(record.text()).matches())
-        .findAny()
-        .map(_ ->
-            "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done");
+  }
+
+  @Override
+  public void close() throws IOException {
+    Files.deleteIfExists(written);
   }
 }

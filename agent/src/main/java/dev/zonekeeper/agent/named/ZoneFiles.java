@@ -318,20 +318,19 @@ public final class ZoneFiles {
    * #beginNoMore}. Durable when {@link #force()} has returned.
    *
    * @param seedFile a zone file whose relative names are relative to the zone
-   * @throws IOException it cannot be copied, or has what {@link SeedText} refuses
    */
-  public SeedText begin(Name zone, String id, Path seedFile) throws IOException {
-    if (!Files.isRegularFile(seedFile)) {
-      throw new IOException(seedFile + " is not there, or is no file");
-    }
-    SeedText text = SeedText.check(seedFile);
+  public void begin(Name zone, String id, Path seedFile) throws IOException {
     Path file = workDir.resolve(relative(zone, id));
     if (Files.exists(file) || Files.exists(journal(file))) {
       quarantine(file, zone.toString(), "it was there when the zone began");
     }
     begun.add(file.getFileName().toString());
     copy(seedFile, file);
-    return text;
+  }
+
+  /** Where a seed is written before a zone begins from it. */
+  public Path scratch() {
+    return workDir.resolve("seed.tmp");
   }
 
   /** Of the zones that were begun the catalog has those that there will be. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** named logs words of a seed that it cannot load, and the agent acts on what named logs. */
@@ -41,17 +43,35 @@ class SeedTextTest {
     SeedText.check(seed(";$INCLUDE a\n ; $GENERATE b\nc TXT $INCLUDE\n"));
   }
 
-  @Test
-  void aSmallSeedIsPlainButForAnOriginOrManyWildcards() throws Exception {
-    assertThat(SeedText.check(seed("* A 192.0.2.1\n")).isPlain()).isTrue();
-    assertThat(SeedText.check(seed("()$origin a\n")).isPlain()).isFalse();
-    assertThat(SeedText.check(seed("*.\\042.".repeat(51))).isPlain()).isFalse();
+  @ParameterizedTest
+  @CsvSource({"$include, more", "$GENERATE, 1-3 host_$ A 192.0.2.$"})
+  void aSeedThatIsNotWrittenInFullIsRefused(String directive, String rest) throws Exception {
+    Path seed = Files.writeString(folder.resolve("seed"), "$TTL 60\n" + directive + " " + rest);
+
+    assertThatThrownBy(() -> SeedText.check(seed)).hasMessageContaining(directive);
   }
 
   @Test
-  void theStateOfSigningIsNoReasonToLookForNamesInGenericData() throws Exception {
-    assertThat(SeedText.check(seed("@ TYPE65534\t \\# 0\n")).hasGenericData()).isFalse();
-    assertThat(SeedText.check(seed("@ MX ( ;TYPE65534 \n \\# 0 )\n")).hasGenericData()).isTrue();
+  void aSeedWithHundredsOfTypesIsRefused() throws Exception {
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < 2 * SeedText.MOST_NUMBERED_TYPES; i++) {
+      text.append("a (type%d)\\# 0\n".formatted(1000 + i / 2));
+    }
+    Path seed = Files.writeString(folder.resolve("seed"), text);
+    SeedText.check(seed);
+
+    Files.writeString(seed, text + "a\tTYPE999\t\\# 0\n");
+
+    assertThatThrownBy(() -> SeedText.check(seed))
+        .hasMessageContaining("more than 500 different types");
+  }
+
+  /** As in {@code "seed": "seeds/"}, whose file's name was forgotten. */
+  @Test
+  void aSeedThatIsAFolderIsRefusedAsAnyThatCannotBeRead() {
+    assertThatThrownBy(() -> SeedText.check(folder))
+        .isInstanceOf(IOException.class)
+        .hasMessage(folder + " is not there, or is no file");
   }
 
   @Test

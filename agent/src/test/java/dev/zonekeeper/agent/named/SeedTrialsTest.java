@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.named;
 
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.Name;
 
 /** With the real named-checkzone. */
 class SeedTrialsTest {
@@ -23,7 +26,9 @@ class SeedTrialsTest {
 
   @BeforeEach
   void open() throws Exception {
-    trials = new SeedTrials(NamedTools.of(NamedFixture.named()), Duration.ofSeconds(1));
+    trials =
+        new SeedTrials(
+            NamedTools.of(NamedFixture.named()), Duration.ofSeconds(1), folder.resolve("written"));
   }
 
   @Test
@@ -35,7 +40,7 @@ class SeedTrialsTest {
   @Test
   void smallOnesThatAreFastEnoughEachAreNotLoadedAllAtOnce() throws Exception {
     for (int i = 0; i < 100; i++) {
-      objection(TWO_NAMES.repeat(50));
+      objection("a A 192.0.2.1\nb A 192.0.2.1\n".repeat(50));
     }
     assertThat(trials.areEnough()).isFalse();
 
@@ -64,16 +69,63 @@ class SeedTrialsTest {
     assertThat(objection(record + "\n")).isEmpty();
   }
 
+  /** named checks no names in generic form, and no DS record that it takes for glue. */
+  @ParameterizedTest
+  @CsvSource({
+    "m MX \\# 5 000a015f00, bad name (check-names)",
+    "'sub NS @\n@ DS 1 13 1 abababababababababababababababababababab', DS record at top of zone"
+  })
+  void whatNoLaterLeaderWouldLoadTheFirstDoesNotEither(String lines, String why) throws Exception {
+    Path first = Files.copy(firstFile(lines + "\n"), folder.resolve("first"));
+
+    assertThatThrownBy(() -> trials.firstFile(ZONE, first)).hasMessageContaining(why);
+  }
+
+  /** A primary ignores it, and a secondary loads it, or fails. */
+  @ParameterizedTest
+  @ValueSource(strings = {"other.test. A 192.0.2.1", "other.test. CNAME a.\n TXT b"})
+  void whatIsOutsideTheZoneIsLeftOut(String lines) throws Exception {
+    assertThat(firstFile("inside A 192.0.2.2\n" + lines + "\n"))
+        .content()
+        .contains("inside")
+        .doesNotContain("other.test");
+  }
+
   @Test
-  void aNameThatOnlyTheFirstLeaderWouldTakeIsRefused() throws Exception {
-    assertThat(objection("m MX \\# 5 000a016100\n")).isEmpty();
-    assertThat(objection("m MX \\# 5 000a015f00\n").orElseThrow())
-        .endsWith("near '_.': bad name (check-names)");
+  void oneThatDoesNotLoadIsRefusedInTheWordsOfBindWithItsOwnLine() throws Exception {
+    assertThat(objection("a TXT b\nc A 1\nother.test. A 192.0.2.1\n"))
+        .contains("named does not load it: line 5: near '1': bad dotted quad");
+  }
+
+  @Test
+  void anEmptyZoneIsNotTriedButForWildcardsInItsName() throws Exception {
+    Path seed = firstFile("ns." + ZONE + " 60 IN AAAA 2001:db8::1\n\nns2 A 192.0.2.1\n");
+
+    assertThat(seed).isEqualTo(folder.resolve("seed"));
+    assertThat(trials.firstFile(Name.fromString("a.*.test."), firstFile(""))).isNotEqualTo(seed);
+  }
+
+  @Test
+  void nothingIsLeftBehind() throws Exception {
+    Path written = firstFile(TWO_NAMES);
+
+    trials.close();
+
+    assertThat(written).doesNotExist();
   }
 
   private Optional<String> objection(String lines) throws Exception {
+    try {
+      firstFile(lines);
+      return Optional.empty();
+    } catch (SeedTrials.Unfit e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  private Path firstFile(String lines) throws Exception {
     Path seed = folder.resolve("seed");
     Files.writeString(seed, "$TTL 60\n@ SOA ns. me. 1 60 60 60 60\n@ NS ns.\n" + lines);
-    return trials.objection(ZONE, SeedText.check(seed));
+    return trials.firstFile(ZONE, seed);
   }
 }

@@ -1,11 +1,9 @@
 package dev.zonekeeper.agent.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 
 class ZoneFilesTest {
@@ -140,39 +136,6 @@ class ZoneFilesTest {
     files.quarantineAllBut(Map.of(), Set.of(zone), Map.of());
 
     assertThat(files.exist(zone)).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"$include, more", "$GENERATE, 1-3 host_$ A 192.0.2.$"})
-  void aSeedThatIsNotWrittenInFullIsRefused(String directive, String rest) throws Exception {
-    Path seed = Files.writeString(folder.resolve("seed"), "$TTL 60\n" + directive + " " + rest);
-
-    assertThatThrownBy(() -> files.begin(ZONE, "7", seed)).hasMessageContaining(directive);
-    assertThat(files.exist(ZONE)).isFalse();
-  }
-
-  @Test
-  void soIsOneWithHundredsOfTypes() throws Exception {
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < 2 * SeedText.MOST_NUMBERED_TYPES; i++) {
-      text.append("a (type%d)\\# 0\n".formatted(1000 + i / 2));
-    }
-    Path seed = Files.writeString(folder.resolve("seed"), text);
-    files.begin(ZONE, "6", seed);
-
-    Files.writeString(seed, text + "a\tTYPE999\t\\# 0\n");
-
-    assertThatThrownBy(() -> files.begin(ZONE, "7", seed))
-        .hasMessageContaining("more than 500 different types");
-  }
-
-  /** As in {@code "seed": "seeds/"}, whose file's name was forgotten. */
-  @Test
-  void aSeedThatIsAFolderIsRefusedAsAnyThatCannotBeRead() {
-    assertThatThrownBy(() -> files.begin(ZONE, "7", folder))
-        .isInstanceOf(IOException.class)
-        .hasMessage(folder + " is not there, or is no file");
-    assertThat(files.exist(ZONE)).isFalse();
   }
 
   /** All members have the same there, so all of their disks would be full in the same hour. */
