@@ -77,8 +77,8 @@ final class RefusalsTest {
           .atMost(LocalCluster.START)
           .untilAsserted(() ->
               assertThat(cluster.zonekeeper("local status").out())
-                  .containsPattern("glue.example .*named does not load it")
-                  .containsPattern("generic.example .*named does not load it"));
+                  .containsPattern("glue.example .*named would not load it again")
+                  .containsPattern("generic.example .*named would not load it again"));
     }
   }
 

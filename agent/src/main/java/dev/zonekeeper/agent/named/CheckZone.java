@@ -48,6 +48,11 @@ final class CheckZone {
     return run(command(zone, file, "-q", "-j").redirectOutput(Redirect.DISCARD), most).taken();
   }
 
+  /** Loads it as a primary. */
+  Try load(Name zone, Path file, Duration most) throws IOException, InterruptedException {
+    return run(command(zone, file, AS_A_PRIMARY, "-q").redirectOutput(Redirect.DISCARD), most);
+  }
+
   /** Loads it as a primary, and writes it as named does. */
   Try write(Name zone, Path file, Duration most, Path to) throws IOException, InterruptedException {
     return run(command(zone, file, AS_A_PRIMARY, "-q", "-D").redirectOutput(to.toFile()), most);

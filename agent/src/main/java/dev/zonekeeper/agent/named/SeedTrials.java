@@ -12,11 +12,14 @@ import org.xbill.DNS.Name;
 /**
  * Tries the seeds that named is to load in one go: once it has begun with one nothing stops it, and
  * other zones wait for the same thread. named gets each as it would write it, so the first leader
- * loads what all members will. What it takes of a file depends on its role, on the order of the
- * lines, and on their spelling.
+ * loads what all members will. What it takes of a file, and how fast, depends on its role, on the
+ * order of the lines, and on their spelling.
  */
 public final class SeedTrials implements AutoCloseable {
-  /** The processor time that a seed may need, and a second for each MB. */
+  /**
+   * The processor time that a seed may need to be written, and again to be loaded; and a second for
+   * each MB.
+   */
   public static final Duration ALLOWANCE = Duration.ofSeconds(5);
 
   /** Some twice what the shortest records take. */
@@ -66,23 +69,30 @@ public final class SeedTrials implements AutoCloseable {
     }
     Files.deleteIfExists(written); // a try of an agent that was killed may still write to it
     Duration most = allowance.plus(OF_AN_OCTET.multipliedBy(Files.size(seed)));
-    CheckZone.Try tried = checkzone.write(zone, seed, most, written);
+    judge(checkzone.write(zone, seed, most, written), zone, seed);
+    if (isBeingSigned(zone)) {
+      throw new Unfit(
+          "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done");
+    }
+    judge(checkzone.load(zone, written, most), zone, written);
+    return written;
+  }
+
+  private void judge(CheckZone.Try tried, Name zone, Path file)
+      throws Unfit, IOException, InterruptedException {
     ofAll = ofAll.plus(tried.taken());
     if (tried.end() == CheckZone.End.GIVEN_UP) {
       throw new Unfit("named needs too long to load it, and others would wait");
     }
     if (tried.end() == CheckZone.End.FAILED) {
+      String what =
+          file.equals(written) ? "named would not load it again" : "named does not load it";
       throw new Unfit(
           checkzone
-              .complaint(zone, seed)
-              .map("named does not load it: "::concat)
+              .complaint(zone, file)
+              .map(why -> what + ": " + why)
               .orElse("named-checkzone cannot write it to " + written));
     }
-    if (isBeingSigned(zone)) {
-      throw new Unfit(
-          "a TYPE65534 record at its apex says that it is still being signed; take a copy of when that is done");
-    }
-    return written;
   }
 
   /** Whether those so far take half the allowance together: more should wait for the next go. */

@@ -1,13 +1,14 @@
 package dev.zonekeeper.agent.named;
 
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,10 +76,20 @@ class SeedTrialsTest {
     "m MX \\# 5 000a015f00, bad name (check-names)",
     "'sub NS @\n@ DS 1 13 1 abababababababababababababababababababab', DS record at top of zone"
   })
-  void whatNoLaterLeaderWouldLoadTheFirstDoesNotEither(String lines, String why) throws Exception {
-    Path first = Files.copy(firstFile(lines + "\n"), folder.resolve("first"));
+  void whatOnlyTheFirstLeaderWouldLoadIsRefused(String lines, String why) throws Exception {
+    assertThat(objection("m MX \\# 5 000a016100\n")).isEmpty();
+    assertThat(objection(lines + "\n").orElseThrow()).contains("not load it again", why);
+  }
 
-    assertThatThrownBy(() -> trials.firstFile(ZONE, first)).hasMessageContaining(why);
+  /** As text, the keys of such a record are sorted in a time that grows with their square. */
+  @Test
+  void soIsOneThatIsSlowToLoadOnlyWhenItIsWritten() throws Exception {
+    String keys = IntStream.range(10, 15_010).mapToObj("%04x0000"::formatted).collect(joining());
+
+    String record = "a SVCB \\# 60003 000100" + keys + "\n";
+    String records = IntStream.range(0, 40).mapToObj(i -> i + record).collect(joining());
+
+    assertThat(objection(records).orElseThrow()).contains("too long");
   }
 
   /** A primary ignores it, and a secondary loads it, or fails. */
