@@ -32,8 +32,8 @@ import org.xbill.DNS.Type;
 
 /**
  * The only door to the named of a primary member. Every message of a client comes through here, at
- * whichever member: it is taken to the leader's named, its bytes untouched, and what named answers
- * goes back untouched as soon as no failover can take it back.
+ * whichever member: it is taken to the leader's named, its bytes untouched but perhaps for the ID,
+ * and what named answers goes back untouched as soon as no failover can take it back.
  *
  * <ul>
  *   <li>UPDATE: {@link UpdatePath}; one that was answered is not applied again ({@link

@@ -217,7 +217,7 @@ final class QueryPath {
         var _ = ofAskers.enter(asker, 1, message.length, atMost);
         var own = inAnyCase.take(Owner.of(asker, zone));
         var _ = own.isHeld() ? null : forwarded.enter(zone, 1, message.length, atMost)) {
-      answer = leader.exchange(message, settings.forwardTimeout());
+      answer = leader.relay(message, settings.forwardTimeout());
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {

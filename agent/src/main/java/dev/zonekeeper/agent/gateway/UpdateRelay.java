@@ -54,7 +54,7 @@ final class UpdateRelay {
     var way = new To<>(leader, writer);
     try (var _ = ofWriters.enter(way, 1, message.length, hold.get());
         var _ = ofKeys.enter(new To<>(leader, writer.key()), 1, message.length, hold.get())) {
-      return hasJustWoken.getAsBoolean() ? MAY_BE_OLD : forward(message, connections);
+      return hasJustWoken.getAsBoolean() ? MAY_BE_OLD : forward(message, writer, connections);
     } catch (Admission.QueueFullException e) {
       counters
           .limits()
@@ -63,12 +63,16 @@ final class UpdateRelay {
     }
   }
 
-  private Answer forward(byte[] message, DnsPool leader)
+  private Answer forward(byte[] message, Writer writer, DnsPool leader)
       throws NotSentException, InterruptedException {
     counters.forwarded();
     byte[] answer;
     try {
-      answer = leader.exchange(message, timeout);
+      // SIG(0) covers the ID; TSIG has a copy of it.
+      answer =
+          writer.key().isPresent()
+              ? leader.relay(message, timeout)
+              : leader.exchange(message, timeout);
     } catch (OutcomeUnknownException e) {
       return Answer.unknown(
           ExtendedError.NETWORK_ERROR,

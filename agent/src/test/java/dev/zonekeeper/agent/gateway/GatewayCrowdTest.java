@@ -18,6 +18,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -219,6 +220,33 @@ class GatewayCrowdTest {
 
     assertThat(List.of(passedOn, taken)).map(Wire::rcode).containsOnly(Rcode.NOERROR);
     assertThat(standby.count("zonekeeper_gateway_failures", "effect", "unknown")).isZero();
+  }
+
+  @Test
+  void noUpdateWaitsAtAStandbyForOthersOfItsId() throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does((message, exchange) -> {
+      if (Wire.parse(message).getQuestion().getName().toString().startsWith("slow")) {
+        over.await();
+      }
+      exchange.answer(Wire.noError(message));
+    });
+    Member standby = scene.standby(patient(), leader);
+    Client greedy = scene.tcp(standby);
+    for (int i = 0; i < 20; i++) {
+      Update update = new Update(Name.fromString("slow" + i + "."));
+      update.getHeader().setID(7);
+      greedy.send(Scene.signed(update));
+    }
+    await().until(() -> leader.peers.messagesInFlight() == 20);
+
+    over.countDown();
+
+    for (int i = 0; i < 20; i++) {
+      assertThat(Wire.parse(greedy.receive()).getHeader())
+          .extracting(Header::getID, Header::getRcode)
+          .containsExactly(7, Rcode.NOERROR);
+    }
   }
 
   private Member standbyWithoutAPlace(GatewaySettings settings, Member leader) throws IOException {

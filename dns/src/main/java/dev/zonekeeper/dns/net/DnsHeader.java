@@ -11,6 +11,17 @@ final class DnsHeader {
     return (message[0] & 0xff) << 8 | (message[1] & 0xff);
   }
 
+  /** A copy; the message itself if it has that ID. */
+  static byte[] withId(byte[] message, int id) {
+    if (id(message) == id) {
+      return message;
+    }
+    byte[] copy = message.clone();
+    copy[0] = (byte) (id >> 8);
+    copy[1] = (byte) id;
+    return copy;
+  }
+
   static boolean isResponse(byte[] message) {
     return message.length >= LENGTH && (message[2] & 0x80) != 0;
   }

@@ -21,12 +21,12 @@ import java.util.function.Supplier;
 
 /**
  * Long-lived TCP connections to one server, with many messages in flight on each. Answers are
- * matched by message ID, and the bytes of a message are never changed, so no connection ever has
- * two messages of one ID in flight. Connections are opened when a message finds no room on those
- * there are, up to a limit; those the peer closed are replaced when they are needed. One that has
- * gone silent gets hardly anything more while another may be opened: what is between may have
- * forgotten it. A connection on which an answer did not come in time takes no further message, for
- * its late answer could be taken for that of another message of that ID.
+ * matched by message ID, and only {@link #relay} changes that, so no connection ever has two
+ * messages of one ID in flight. Connections are opened when a message finds no room on those there
+ * are, up to a limit; those the peer closed are replaced when they are needed. One that has gone
+ * silent gets hardly anything more while another may be opened: what is between may have forgotten
+ * it. A connection on which an answer did not come in time takes no further message, for its late
+ * answer could be taken for that of another message of that ID.
  */
 public final class DnsPool implements Exchanger, AutoCloseable {
 
@@ -146,6 +146,18 @@ public final class DnsPool implements Exchanger, AutoCloseable {
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     TcpFrames.requireFits(message);
     return exchange(new PendingExchange(message, _ -> true), timeout);
+  }
+
+  /**
+   * The same for a message of a client. If its ID is in use on all connections it goes under
+   * another, and its answer is given its own again (RFC 8945 section 5.5): else a client with slow
+   * messages could choose whom to hold up.
+   */
+  public byte[] relay(byte[] message, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    TcpFrames.requireFits(message);
+    byte[] answer = exchange(PendingExchange.underAnyId(message), timeout);
+    return DnsHeader.withId(answer, DnsHeader.id(message));
   }
 
   /**
@@ -293,12 +305,12 @@ public final class DnsPool implements Exchanger, AutoCloseable {
           if (fresh.accept(pending, limits.maxInFlightPerConnection)) {
             return fresh;
           }
-        } else if (room) {
+        } else if (!room) {
+          waiting.awaitRoom(deadline);
+        } else if (!pending.takesAnotherId()) {
           // Only its ID stands in its way: the room is for another that waits.
           waiting.passOn();
           waiting.awaitId(deadline);
-        } else {
-          waiting.awaitRoom(deadline);
         }
       }
     } finally {

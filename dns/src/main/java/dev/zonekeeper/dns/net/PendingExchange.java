@@ -3,6 +3,7 @@ package dev.zonekeeper.dns.net;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** A message of a pool and the answer that is waited for. */
 final class PendingExchange implements FrameWriter.Outgoing {
@@ -13,8 +14,8 @@ final class PendingExchange implements FrameWriter.Outgoing {
     WITHDRAWN
   }
 
-  private final byte[] message;
-  private final int id;
+  private volatile byte[] message;
+  private boolean mayChangeId;
   private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
   private final DnsPool.Parts parts;
   private Stage stage = Stage.WAITING;
@@ -23,7 +24,21 @@ final class PendingExchange implements FrameWriter.Outgoing {
   PendingExchange(byte[] message, DnsPool.Parts parts) {
     this.message = message;
     this.parts = parts;
-    this.id = DnsHeader.id(message);
+  }
+
+  /** For an answer of one message. */
+  static PendingExchange underAnyId(byte[] message) {
+    var pending = new PendingExchange(message, _ -> true);
+    pending.mayChangeId = true;
+    return pending;
+  }
+
+  /** Before it is on a connection. False: it must keep its own. */
+  boolean takesAnotherId() {
+    if (mayChangeId) {
+      message = DnsHeader.withId(message, ThreadLocalRandom.current().nextInt(1 << 16));
+    }
+    return mayChangeId;
   }
 
   @Override
@@ -32,7 +47,7 @@ final class PendingExchange implements FrameWriter.Outgoing {
   }
 
   int id() {
-    return id;
+    return DnsHeader.id(message);
   }
 
   CompletableFuture<byte[]> answer() {
