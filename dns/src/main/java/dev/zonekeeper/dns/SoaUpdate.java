@@ -32,6 +32,9 @@ public final class SoaUpdate {
    */
   private static final int ROOM_FOR_NAMES = 310;
 
+  /** Signed anew it may be longer: the key's names are written out, and the MAC is whole. */
+  private static final int LONGEST = 65_200;
+
   private static final int POINTER = 2;
 
   private final ClientUpdate update;
@@ -131,7 +134,9 @@ public final class SoaUpdate {
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       if (setsSoa(cursor, message, zone)) {
-        return objection(read(cursor, message));
+        return message.length > LONGEST
+            ? Optional.of("an update with an SOA record may have %d octets".formatted(LONGEST))
+            : objection(read(cursor, message));
       }
     }
     return Optional.empty();

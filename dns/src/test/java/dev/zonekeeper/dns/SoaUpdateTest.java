@@ -92,4 +92,12 @@ class SoaUpdateTest {
     Wire.putU32(update, expire, 86_399);
     assertThat(SoaUpdate.objection(update, Samples.ZONE)).isPresent();
   }
+
+  @Test
+  void one_that_might_not_fit_when_it_is_signed_anew_is_too_long() {
+    Wire.putU32(update, update.length - 8, 86_400);
+
+    assertThat(SoaUpdate.objection(Arrays.copyOf(update, 65_200), Samples.ZONE)).isEmpty();
+    assertThat(SoaUpdate.objection(Arrays.copyOf(update, 65_201), Samples.ZONE)).isPresent();
+  }
 }
