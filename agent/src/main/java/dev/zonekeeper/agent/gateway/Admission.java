@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Admission implements Crowd {
 
+  /** For the client of one that is turned away. */
+  static final String TOO_MANY = "too many messages are waiting";
+
   /** Longer than any message is handled. */
   static final Duration AS_LONG_AS_IT_TAKES = Duration.ofDays(1);
 
@@ -41,7 +44,7 @@ final class Admission implements Crowd {
   /** As many wait as may, or one has waited for too long. */
   static final class QueueFullException extends Exception {
     QueueFullException() {
-      super("too many messages are waiting");
+      super(TOO_MANY);
     }
   }
 

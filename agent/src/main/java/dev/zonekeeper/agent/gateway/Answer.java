@@ -2,6 +2,9 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.JoinedUpdate;
+import dev.zonekeeper.dns.net.NotSentException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** What comes back for a message of a client. */
 sealed interface Answer {
@@ -43,8 +46,51 @@ sealed interface Answer {
    */
   record Failed(Effect effect, ExtendedError why) implements Answer {}
 
-  /** All there is to say has been sent, as the messages of a transfer. */
+  /** All there is to say has been sent: the messages of a transfer, or nothing. */
   record Sent() implements Answer {}
+
+  /**
+   * None yet: the message waits, and needs no thread for that. Who gets this has to see to it that
+   * the next step is taken, once.
+   *
+   * @param event what it waits for; that comes in any case
+   */
+  record Later(CompletionStage<?> event, Step next) implements Answer {}
+
+  /** Work towards an answer. */
+  interface Step {
+    /**
+     * Does it.
+     *
+     * @throws NotSentException nothing has happened: try again
+     */
+    Answer take() throws NotSentException, InterruptedException;
+  }
+
+  /** Takes a step, and runs something when that has given the answer or failed, now or later. */
+  static Answer andFinally(Step step, Runnable atLast)
+      throws NotSentException, InterruptedException {
+    return andFinally(step, _ -> {}, atLast);
+  }
+
+  /** The same, and has the answer noted before that. */
+  static Answer andFinally(Step step, Consumer<Answer> note, Runnable atLast)
+      throws NotSentException, InterruptedException {
+    boolean waits = false;
+    try {
+      Answer answer = step.take();
+      if (answer instanceof Later later) {
+        waits = true;
+        return new Later(later.event(), () -> andFinally(later.next(), note, atLast));
+      }
+      note.accept(answer);
+      return answer;
+    } finally {
+      if (!waits) {
+        atLast.run();
+      }
+    }
+  }
 
   /** What a message may have done although no answer of named to it is given out. */
   enum Effect {

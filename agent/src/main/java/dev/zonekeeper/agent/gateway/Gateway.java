@@ -16,6 +16,7 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.ClientAddress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
+import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -149,7 +150,7 @@ public final class Gateway {
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
 
-  /** Handles a message of a client. Blocks until it is answered. */
+  /** Handles a message of a client. Blocks until it is answered, or waits for its turn. */
   public void handle(byte[] message, Exchange exchange) throws IOException, InterruptedException {
     handle(message, exchange, Origin.CLIENT);
   }
@@ -270,17 +271,32 @@ public final class Gateway {
     }
     long arrived = nanoTime.getAsLong();
     Request request = new Request(message);
-    Optional<Answer> answer;
-    try (var seat = waitingRoom.seat(message, () -> keyOf(request, update))) {
+    var seat = waitingRoom.seat(message, () -> keyOf(request, update));
+    Answer answer =
+        Answer.andFinally(
+            () -> seated(seat, request, update, exchange, origin),
+            made -> {
+              if (!(made instanceof Answer.Sent)) {
+                counters.updateTook(nanoTime.getAsLong() - arrived);
+              }
+            },
+            seat::close);
+    send(message, update, answer, exchange, origin);
+  }
+
+  private Answer seated(
+      WaitingRoom.Seat seat,
+      Request request,
+      Peek.Readable update,
+      Exchange exchange,
+      Origin origin)
+      throws NotSentException, InterruptedException {
+    try {
       seat.takeForUpdate(exchange.client().address());
-      answer = onlyOnce(request, update, exchange, origin);
     } catch (WaitingRoom.NoRoomException e) {
-      answer = Optional.of(Answer.notTaken(e.getMessage()));
+      return Answer.notTaken(e.getMessage());
     }
-    if (answer.isPresent()) {
-      send(message, update, answer.get(), exchange, origin);
-      counters.updateTook(nanoTime.getAsLong() - arrived);
-    }
+    return onlyOnce(request, update, exchange, origin);
   }
 
   /** The key of ours that has signed a message. */
@@ -293,60 +309,59 @@ public final class Gateway {
     return key.map(name -> "key " + name).orElse("who has none of the keys");
   }
 
-  /** Empty: the first of several retransmissions was not answered, and so is none of them. */
-  private Optional<Answer> onlyOnce(
-      Request request, Peek.Readable update, Exchange exchange, Origin origin)
-      throws InterruptedException {
+  /** If the first of several retransmissions is not answered, none of them is. */
+  private Answer onlyOnce(Request request, Peek.Readable update, Exchange exchange, Origin origin)
+      throws NotSentException, InterruptedException {
     if (hasJustWoken.getAsBoolean()) {
-      return Optional.of(UpdateRelay.MAY_BE_OLD);
+      return UpdateRelay.MAY_BE_OLD;
     }
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
     if (key.isEmpty()) {
-      return Optional.of(updates.take(request, update, origin, _ -> {}, () -> {}));
+      return updates.take(request, update, origin, _ -> {}, () -> {});
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
     String zone = zoneId(update, leader);
     return switch (retransmissions.arrived(
         key.get(), zone, update.tsigKey(), names, leader, origin != Origin.CLIENT)) {
-      case Retransmissions.First first -> {
-        try {
-          Answer answer =
-              updates.take(
-                  request,
-                  update,
-                  origin,
-                  asked -> first.asks(asked, zoneId(update, asked)),
-                  first::judged);
-          if (mayHaveChanged(answer)) {
-            // named says NOERROR to anybody who deletes what is not there.
-            boolean isSigned = update.tsigKey().isPresent();
-            first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(message) : NONE);
-            if (isSigned) {
-              oldVersions.changed(update.name(), message);
-            }
-          } else if (keyOf(request, update).isPresent()) {
-            first.answered(answer, NONE);
-          } else {
-            first.told(answer);
-          }
-          yield Optional.of(answer);
-        } finally {
-          first.abandon();
-        }
-      }
+      case Retransmissions.First first ->
+          Answer.andFinally(
+              () ->
+                  updates.take(
+                      request,
+                      update,
+                      origin,
+                      asked -> first.asks(asked, zoneId(update, asked)),
+                      first::judged),
+              answer -> remember(first, request, update, answer),
+              first::abandon);
       case Retransmissions.Again again -> {
         counters.retransmission();
-        yield again
-            .answer()
-            .map(answer -> answer instanceof Answer.Relayed made ? made.to(message) : answer);
+        Answer answer = again.answer().orElseGet(Answer.Sent::new);
+        yield answer instanceof Answer.Relayed made ? made.to(message) : answer;
       }
       case Retransmissions.Outdated() -> {
         counters.retransmission();
-        yield Optional.of(OUTDATED);
+        yield OUTDATED;
       }
     };
+  }
+
+  private void remember(
+      Retransmissions.First first, Request request, Peek.Readable update, Answer answer) {
+    if (mayHaveChanged(answer)) {
+      // named says NOERROR to anybody who deletes what is not there.
+      boolean isSigned = update.tsigKey().isPresent();
+      first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(request.message()) : NONE);
+      if (isSigned) {
+        oldVersions.changed(update.name(), request.message());
+      }
+    } else if (keyOf(request, update).isPresent()) {
+      first.answered(answer, NONE);
+    } else {
+      first.told(answer);
+    }
   }
 
   /** Only the leader knows it. */
@@ -358,7 +373,7 @@ public final class Gateway {
     return switch (answer) {
       case Answer.Relayed relayed -> relayed.isNoError();
       case Answer.Failed failed -> failed.effect() == Answer.Effect.UNKNOWN;
-      case Answer.Sent() -> false;
+      case Answer.Sent _, Answer.Later _ -> false;
     };
   }
 
@@ -406,6 +421,9 @@ public final class Gateway {
       throws IOException {
     switch (answer) {
       case Answer.Sent() -> {}
+      case Answer.Later later ->
+          exchange.goOnAfter(
+              later.event(), () -> send(message, request, later.next().take(), exchange, origin));
       case Answer.Relayed relayed -> {
         boolean fits =
             exchange.tcp()

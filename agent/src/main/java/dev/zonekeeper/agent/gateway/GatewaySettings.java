@@ -50,11 +50,6 @@ public record GatewaySettings(
     return updatesInFlight * 7 / 6;
   }
 
-  /** So many places for each, and no line that all stand in. */
-  <K> Shares<K> ofEach(int places) {
-    return new Shares<>(places, Integer.MAX_VALUE, queue, queue, queueBytes);
-  }
-
   /** The same with another hold. */
   public GatewaySettings withWriteHold(Duration hold) {
     return new GatewaySettings(

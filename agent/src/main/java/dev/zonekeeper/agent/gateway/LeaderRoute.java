@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.gateway;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -73,42 +74,70 @@ final class LeaderRoute {
    * attempt takes: an update that is sent on after its client has given up may undo the next one.
    */
   Answer take(Origin origin, Attempt attempt) throws InterruptedException {
-    Supplier<Duration> hold = holdFromNow(origin);
-    Duration pause = FIRST_PAUSE;
-    boolean held = false;
-    while (true) {
-      Leadership.View view = leadership.now();
-      String why;
-      Duration wait = pause;
-      try {
-        switch (view) {
-          case Leadership.Here here -> {
-            return attempt.here(here);
+    return new Way(origin, attempt).from(leadership.now(), Optional.empty());
+  }
+
+  /** That of one message. */
+  private final class Way {
+    private final Origin origin;
+    private final Attempt attempt;
+    private final Supplier<Duration> hold;
+    private Duration pause = FIRST_PAUSE;
+    private boolean held;
+
+    Way(Origin origin, Attempt attempt) {
+      this.origin = origin;
+      this.attempt = attempt;
+      this.hold = holdFromNow(origin);
+    }
+
+    /** Goes on with the attempt that was begun in that view, or begins one. */
+    Answer from(Leadership.View view, Optional<Answer.Step> begun) throws InterruptedException {
+      while (true) {
+        String why;
+        Duration wait = pause;
+        try {
+          if (begun.isPresent()) {
+            return onThisWay(view, begun.get().take());
           }
-          case Leadership.There there -> {
-            if (origin != Origin.CLIENT) {
-              return Answer.notLeader("this member does not lead, " + there.member() + " does");
+          switch (view) {
+            case Leadership.Here here -> {
+              return onThisWay(view, attempt.here(here));
             }
-            return attempt.there(there, forwarding.to(there.member()));
+            case Leadership.There there -> {
+              if (origin != Origin.CLIENT) {
+                return Answer.notLeader("this member does not lead, " + there.member() + " does");
+              }
+              return onThisWay(view, attempt.there(there, forwarding.to(there.member())));
+            }
+            case Leadership.Nobody nobody -> {
+              why = nobody.why();
+              wait = writeHold;
+            }
           }
-          case Leadership.Nobody nobody -> {
-            why = nobody.why();
-            wait = writeHold;
-          }
+        } catch (NotSentException e) {
+          why = e.getMessage();
+          pause = min(pause.multipliedBy(2), LONGEST_PAUSE);
         }
-      } catch (NotSentException e) {
-        why = e.getMessage();
-        pause = min(pause.multipliedBy(2), LONGEST_PAUSE);
+        Duration left = hold.get();
+        if (!left.isPositive()) {
+          return Answer.notLeader(inFull(why, view));
+        }
+        if (!held) {
+          held = true;
+          counters.held();
+        }
+        leadership.awaitOther(view, min(wait, left));
+        view = leadership.now();
+        begun = Optional.empty();
       }
-      Duration left = hold.get();
-      if (!left.isPositive()) {
-        return Answer.notLeader(inFull(why, view));
-      }
-      if (!held) {
-        held = true;
-        counters.held();
-      }
-      leadership.awaitOther(view, min(wait, left));
+    }
+
+    /** What fails later is tried again, too. */
+    private Answer onThisWay(Leadership.View view, Answer answer) {
+      return answer instanceof Answer.Later later
+          ? new Answer.Later(later.event(), () -> from(view, Optional.of(later.next())))
+          : answer;
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
 
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
+  /** No member's name. */
+  private static final String THIS_MEMBER = "";
 
   private final LeaderRoute route;
   private final UpdateRelay relay;
@@ -24,9 +26,9 @@ final class UpdatePath {
   private final GatewayCounters counters;
 
   /** A key has more places than it can take in one zone, so has a zone, and all have more yet. */
-  private final Shares<Writer> ofWriters;
+  private final Turns<To<Writer>> ofWriters;
 
-  private final Shares<Optional<NameKey>> ofKeys;
+  private final Turns<To<Optional<NameKey>>> ofKeys;
   private final Shares<NameKey> places;
 
   /** Several keys together can take all places, and keep them for as long as their zones stand. */
@@ -41,6 +43,9 @@ final class UpdatePath {
       this(new NameKey(update.name()), update.tsigKey().map(NameKey::new));
     }
   }
+
+  /** What a leader that stands still has not answered takes no turn at the next. */
+  private record To<K>(String leader, K whose) {}
 
   UpdatePath(
       LeaderRoute route,
@@ -58,17 +63,17 @@ final class UpdatePath {
     int most = settings.updatesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
-    this.ofWriters = settings.ofEach(most);
-    this.ofKeys = settings.ofEach(settings.updatesOfAKey());
+    this.ofWriters = new Turns<>(most, waiting);
+    this.ofKeys = new Turns<>(settings.updatesOfAKey(), waiting);
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
     this.inAnyCase = new Allowances<>(most / 6);
-    Crowd here = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
-    this.crowd = Crowd.inTwoSteps(relay.crowd(), here);
+    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
     counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
   /**
-   * Takes an update to the leader and returns what its client is to be told.
+   * Takes an update to the leader and returns what its client is to be told, perhaps {@linkplain
+   * Answer.Later later}.
    *
    * @param asked told which leader gets it; the last one has given the answer
    * @param judged told when this member's named has judged it
@@ -95,55 +100,106 @@ final class UpdatePath {
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
             asked.accept(view);
-            return relay.take(request.message(), writer, hold, view.member(), leader);
+            return inTurn(
+                new To<>(view.member(), writer),
+                hold,
+                _ -> relay.forward(request.message(), writer, leader));
           }
         });
   }
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)
       throws NotSentException, InterruptedException {
-    NameKey zone = writer.zone();
-    int octets = request.message().length;
     Updates.Progress watch = counters.stations().start();
     try {
-      commits.awaitMembers(zone.name());
-      try (var ofWriter = ofWriters.enter(writer, 1, octets, settings.namedTimeout());
-          var ofKey = ofKeys.enter(writer.key(), 1, octets, settings.namedTimeout());
-          var own = inAnyCase.take(writer);
-          var place = places.enter(zone, own.isHeld() ? 0 : 1, octets, settings.namedTimeout())) {
-        Updates.Progress progress =
-            new Updates.Progress() {
-              @Override
-              public void passed(Updates.Station station, long nanoTime) {
-                if (station == Updates.Station.NAMED) {
-                  judged.run();
-                  place.leave();
-                  own.leave();
-                  ofKey.leave();
-                  ofWriter.leave();
-                }
-                watch.passed(station, nanoTime);
-              }
-
-              @Override
-              public boolean isOvertaken() {
-                return route.isOvertaken(view);
-              }
-            };
-        return new Answer.Relayed(updates.commit(request, settings.namedTimeout(), progress));
-      }
-    } catch (Admission.QueueFullException e) {
-      counters
-          .limits()
-          .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofWriters.greediest(writer).zone());
-      return Answer.notTaken(e.getMessage());
+      commits.awaitMembers(writer.zone().name());
     } catch (NotCommittedException e) {
-      if (route.changedSince(view)) {
-        throw new NotSentException(e.getMessage(), e);
-      }
-      return Answer.notTaken(e.getMessage());
+      return notCommitted(e, view);
+    }
+    return inTurn(
+        new To<>(THIS_MEMBER, writer),
+        settings::namedTimeout,
+        leave -> commit(request, writer, view, watch, judged, leave));
+  }
+
+  /**
+   * A standby passes on no more than the leader has turns for: the others would only wait there,
+   * with those of all other members.
+   *
+   * @param patience how long it may wait from now
+   */
+  private Answer inTurn(To<Writer> way, Supplier<Duration> patience, Turns.Work work)
+      throws NotSentException, InterruptedException {
+    var ofKey = new To<>(way.leader(), way.whose().key());
+    Supplier<Answer> otherwise = () -> tooMany(way);
+    return ofWriters.take(
+        way,
+        patience.get(),
+        leaveWriter ->
+            ofKeys.take(
+                ofKey,
+                patience.get(),
+                leaveKey ->
+                    work.run(() -> {
+                      leaveKey.run();
+                      leaveWriter.run();
+                    }),
+                otherwise),
+        otherwise);
+  }
+
+  private Answer commit(
+      Request request,
+      Writer writer,
+      Leadership.Here view,
+      Updates.Progress watch,
+      Runnable judged,
+      Runnable leaveTurn)
+      throws NotSentException, InterruptedException {
+    int octets = request.message().length;
+    Duration patience = settings.namedTimeout();
+    try (var own = inAnyCase.take(writer);
+        var place = places.enter(writer.zone(), own.isHeld() ? 0 : 1, octets, patience)) {
+      Updates.Progress progress =
+          new Updates.Progress() {
+            @Override
+            public void passed(Updates.Station station, long nanoTime) {
+              if (station == Updates.Station.NAMED) {
+                judged.run();
+                place.leave();
+                own.leave();
+                leaveTurn.run();
+              }
+              watch.passed(station, nanoTime);
+            }
+
+            @Override
+            public boolean isOvertaken() {
+              return route.isOvertaken(view);
+            }
+          };
+      return new Answer.Relayed(updates.commit(request, patience, progress));
+    } catch (Admission.QueueFullException e) {
+      return tooMany(new To<>(THIS_MEMBER, writer));
+    } catch (NotCommittedException e) {
+      return notCommitted(e, view);
     } catch (OutcomeUnknownException e) {
       return Answer.unknown(ExtendedError.OTHER, e.getMessage());
     }
+  }
+
+  private Answer tooMany(To<Writer> way) {
+    counters
+        .limits()
+        .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofWriters.greediest(way).whose().zone());
+    return Answer.notTaken(Admission.TOO_MANY);
+  }
+
+  private Answer notCommitted(NotCommittedException e, Leadership.Here view)
+      throws NotSentException {
+    if (route.changedSince(view)) {
+      throw new NotSentException(e.getMessage(), e);
+    }
+    return Answer.notTaken(e.getMessage());
   }
 }

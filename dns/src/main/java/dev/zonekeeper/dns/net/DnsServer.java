@@ -243,7 +243,7 @@ public final class DnsServer implements AutoCloseable {
   }
 
   /** A message came in over UDP. */
-  void received(byte[] message, Exchange exchange) {
+  void received(byte[] message, ServerExchange exchange) {
     happened(ServerEvent.UDP_MESSAGE);
     if (!stopping && keeps(message, exchange)) {
       handle(message, exchange, () -> {});
@@ -269,31 +269,45 @@ public final class DnsServer implements AutoCloseable {
    *
    * @param done run when it has been handled
    */
-  void handle(byte[] message, Exchange exchange, Runnable done) {
+  void handle(byte[] message, ServerExchange exchange, Runnable done) {
     Network from = Network.of(exchange.client().address());
     if (message.length >= DnsHeader.LENGTH && messages.take(from, 1)) {
-      Thread.startVirtualThread(() -> {
-        try {
-          handler.handle(message, exchange);
-        } catch (IOException e) {
-          happened(ServerEvent.HANDLER_FAILED);
-          log.debug("{}: not answered: {}", exchange.client(), e.getMessage());
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-        } catch (Exception e) {
-          happened(ServerEvent.HANDLER_FAILED);
-          log.warn("{}: a message was not handled", exchange.client(), e);
-        } finally {
-          bytes.giveBack(from, counted(message));
-          messages.giveBack(from, 1);
-          done.run();
-        }
-      });
+      start(
+          () -> handler.handle(message, exchange),
+          exchange,
+          () -> {
+            bytes.giveBack(from, counted(message));
+            messages.giveBack(from, 1);
+            done.run();
+          });
     } else {
       refuse(message, exchange);
       bytes.giveBack(from, counted(message));
       done.run();
     }
+  }
+
+  private void start(Exchange.Work work, ServerExchange exchange, Runnable atLast) {
+    Thread.startVirtualThread(() -> {
+      try {
+        work.run();
+      } catch (IOException e) {
+        happened(ServerEvent.HANDLER_FAILED);
+        log.debug("{}: not answered: {}", exchange.client(), e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (Exception e) {
+        happened(ServerEvent.HANDLER_FAILED);
+        log.warn("{}: a message was not handled", exchange.client(), e);
+      } finally {
+        exchange
+            .takePostponed()
+            .ifPresentOrElse(
+                later ->
+                    later.event().whenComplete((_, _) -> start(later.rest(), exchange, atLast)),
+                atLast);
+      }
+    });
   }
 
   private void refuse(byte[] message, Exchange exchange) {

@@ -2,6 +2,7 @@ package dev.zonekeeper.dns.net;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 
 /** One message of a client, and the way back to that client. */
 public interface Exchange {
@@ -27,6 +28,24 @@ public interface Exchange {
    */
   default void part(byte[] message) throws IOException {
     answer(message);
+  }
+
+  /** A part of what is done with a message; may block. */
+  @FunctionalInterface
+  interface Work {
+    /** Does it, on a virtual thread of its own. */
+    void run() throws Exception;
+  }
+
+  /**
+   * Has the rest done when the handler has returned and the event has come, or failed. Meanwhile
+   * the message is in flight, and has no thread.
+   *
+   * @param rest may call this again
+   * @throws IllegalStateException the same part of the work has called it before
+   */
+  default void goOnAfter(CompletionStage<?> event, Work rest) {
+    throw new UnsupportedOperationException("only a server can go on later");
   }
 
   /**

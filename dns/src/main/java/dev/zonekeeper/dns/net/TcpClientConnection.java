@@ -43,7 +43,6 @@ final class TcpClientConnection implements Connections.Held {
   private final FrameWriter writer;
   private final Semaphore slots;
   private final CompletableFuture<EndedBy> end = new CompletableFuture<>();
-  private final TcpExchange exchange = new TcpExchange();
   private final ClientAddress client;
   private final Network network;
   private final AtomicInteger arriving = new AtomicInteger();
@@ -189,6 +188,7 @@ final class TcpClientConnection implements Connections.Held {
     byte[] message = receive(in, length);
     readingSince = 0;
     server.happened(ServerEvent.TCP_MESSAGE);
+    var exchange = new TcpExchange();
     if (server.keeps(message, exchange)) {
       slots.acquire();
       server.handle(message, exchange, this::handled);
@@ -225,7 +225,7 @@ final class TcpClientConnection implements Connections.Held {
     slots.release();
   }
 
-  private final class TcpExchange implements Exchange {
+  private final class TcpExchange extends ServerExchange {
 
     @Override
     public ClientAddress client() {

@@ -99,7 +99,7 @@ final class UdpListener implements AutoCloseable {
     }
   }
 
-  private final class UdpExchange implements Exchange {
+  private final class UdpExchange extends ServerExchange {
 
     private final InetSocketAddress from;
 

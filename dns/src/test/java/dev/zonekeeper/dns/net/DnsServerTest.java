@@ -26,6 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -540,6 +542,36 @@ class DnsServerTest {
 
     assertThat(exchange(tcp, query(1))).isEqualTo(answer(query(1)));
     await().untilAsserted(() -> assertThat(server.count(ServerEvent.TOO_SHORT)).isEqualTo(3));
+  }
+
+  @Test
+  void aMessageThatGoesOnLaterIsInFlightWithoutAThread() throws Exception {
+    List<Thread> handlers = new CopyOnWriteArrayList<>();
+    var first = new CompletableFuture<Void>();
+    var failed = CompletableFuture.failedStage(new IOException());
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT,
+            (message, exchange) -> {
+              handlers.add(Thread.currentThread());
+              exchange.goOnAfter(
+                  first, () -> exchange.goOnAfter(failed, () -> ECHO.handle(message, exchange)));
+            });
+    DatagramSocket udp = udp(server);
+    Socket tcp = tcp(server);
+    send(udp, query(1));
+    send(tcp, query(2));
+    send(tcp, query(3));
+    tcp.shutdownOutput();
+
+    await().until(() -> handlers.size() == 3 && handlers.stream().noneMatch(Thread::isAlive));
+    assertThat(server.messagesInFlight()).isEqualTo(3);
+    first.complete(null);
+
+    assertThat(receive(udp)).isEqualTo(answer(query(1)));
+    assertThat(List.of(receive(tcp), receive(tcp)))
+        .containsExactlyInAnyOrder(answer(query(2)), answer(query(3)));
+    await().until(() -> server.messagesInFlight() == 0);
   }
 
   @Test
