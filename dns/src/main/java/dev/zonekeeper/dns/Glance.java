@@ -93,16 +93,13 @@ final class Glance {
   }
 
   /**
-   * BIND follows pointers where we do not, and what a name hides from us nobody has checked: the
-   * owner, and the name server that is added.
+   * BIND follows pointers where we do not. What a name hides from us nobody has checked, and one
+   * that leads to the ID is another name when a standby has changed that.
    */
   private static boolean hasReadableNames(byte[] message, RecordCursor cursor) {
-    boolean addsServer =
-        cursor.section() == RecordCursor.AUTHORITY
-            && cursor.type() == Type.NS
-            && cursor.dclass() == DClass.IN;
+    boolean hasData = cursor.dclass() == DClass.IN || cursor.dclass() == DClass.NONE;
     return Wire.isName(message, cursor.start())
-        && (!addsServer || Wire.isName(message, cursor.dataAt()));
+        && (!hasData || NamesInData.areReadable(message, cursor));
   }
 
   private boolean opt(RecordCursor cursor) {

@@ -42,6 +42,19 @@ final class NamesInData {
     return length;
   }
 
+  /** Whether each is a name, with all that its pointers lead to; none of those is the header. */
+  static boolean areReadable(byte[] message, RecordCursor record) {
+    Names names = names(message, record);
+    int at = record.dataAt() + names.offset;
+    for (int left = names.count; left > 0 && at < record.end(); left--) {
+      if (!Wire.isName(message, at)) {
+        return false;
+      }
+      at = Wire.skipName(message, at);
+    }
+    return true;
+  }
+
   /**
    * Whether it is a HIP record with a pointer among its rendezvous servers, which RFC 8005 section
    * 5.6 forbids. No other type has any number of names: 800 octets would make a record of 64 KiB.

@@ -1,6 +1,7 @@
 package dev.zonekeeper.dns;
 
 import java.time.Clock;
+import org.xbill.DNS.Type;
 
 /**
  * A client's message on its way, of which several want to know who has signed it. Its MAC is
@@ -19,6 +20,17 @@ public final class Request {
   /** The message as it came. */
   public byte[] message() {
     return message;
+  }
+
+  /** Whether it has a SIG(0) record (RFC 2931), right or wrong. It must have a header at least. */
+  public boolean hasSig0() {
+    RecordCursor record = new RecordCursor(message);
+    while (record.next()) {
+      if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
+        return true;
+      }
+    }
+    return false;
   }
 
   Authentication authentication(KeyRing keys, Clock clock) {

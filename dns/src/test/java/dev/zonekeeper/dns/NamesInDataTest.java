@@ -42,12 +42,20 @@ class NamesInDataTest {
     byte[] compressed = adding(type, data.replace(" ", "").replace("N", POINTER), 1);
 
     assertThat(AddedRecords.largest(compressed)).isEqualTo(whole.length() / 2);
+    assertThat(Peek.of(compressed)).isInstanceOf(Peek.Readable.class);
   }
 
   /** BIND follows a pointer into the header. */
   @Test
   void a_name_that_cannot_be_read_counts_as_the_longest() {
     assertThat(AddedRecords.largest(adding(Type.RP, "c004" + POINTER, 1))).isGreaterThan(510);
+  }
+
+  /** It would be another name under another ID. */
+  @ParameterizedTest
+  @CsvSource({"5, 0177c000", "15, 0001c001", "17, c00cc000", "33, 000100020003c000"})
+  void an_update_with_a_name_that_leads_into_the_header_is_malformed(int type, String data) {
+    assertThat(Peek.of(adding(type, data, 1))).isInstanceOf(Peek.Malformed.class);
   }
 
   @Test

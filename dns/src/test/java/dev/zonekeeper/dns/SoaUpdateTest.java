@@ -38,7 +38,7 @@ class SoaUpdateTest {
   @Test
   void one_whose_names_we_cannot_read_cannot() {
     update[update.length - DATA] = (byte) 0xFF;
-    assertThat(Peek.of(update)).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(update)).isInstanceOf(Peek.Malformed.class);
     assertThat(SoaUpdate.isPossible(update)).isFalse();
   }
 

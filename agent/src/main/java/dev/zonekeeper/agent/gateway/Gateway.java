@@ -13,7 +13,6 @@ import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.SoaUpdate;
 import dev.zonekeeper.dns.UpdatedNames;
-import dev.zonekeeper.dns.net.ClientAddress;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -296,7 +295,7 @@ public final class Gateway {
     } catch (WaitingRoom.NoRoomException e) {
       return Answer.notTaken(e.getMessage());
     }
-    return onlyOnce(request, update, exchange, origin);
+    return onlyOnce(request, update, origin);
   }
 
   /** The key of ours that has signed a message. */
@@ -310,13 +309,13 @@ public final class Gateway {
   }
 
   /** If the first of several retransmissions is not answered, none of them is. */
-  private Answer onlyOnce(Request request, Peek.Readable update, Exchange exchange, Origin origin)
+  private Answer onlyOnce(Request request, Peek.Readable update, Origin origin)
       throws NotSentException, InterruptedException {
     if (hasJustWoken.getAsBoolean()) {
       return UpdateRelay.MAY_BE_OLD;
     }
     byte[] message = request.message();
-    Optional<Retransmissions.Key> key = identity(message, update, exchange.client(), origin);
+    Optional<Retransmissions.Key> key = identity(request, update);
     if (key.isEmpty()) {
       return updates.take(request, update, origin, _ -> {}, () -> {});
     }
@@ -377,15 +376,14 @@ public final class Gateway {
     };
   }
 
-  private static Optional<Retransmissions.Key> identity(
-      byte[] message, Peek.Readable update, ClientAddress client, Origin origin) {
+  /** None without a signature: that changes nothing, and is judged anew each time. */
+  private static Optional<Retransmissions.Key> identity(Request request, Peek.Readable update) {
     if (update.tsigKey().isPresent()) {
-      return Optional.of(Retransmissions.Key.ofSigned(message));
+      return Optional.of(Retransmissions.Key.ofTsig(request.message()));
     }
-    return switch (origin) {
-      case CLIENT -> Optional.of(Retransmissions.Key.of(message, client));
-      case PEER, MEMBER -> Optional.empty(); // whose it is is not known
-    };
+    return request.hasSig0()
+        ? Optional.of(Retransmissions.Key.ofSig0(request.message()))
+        : Optional.empty();
   }
 
   private void query(byte[] message, Peek.Readable query, Exchange exchange, Origin origin)

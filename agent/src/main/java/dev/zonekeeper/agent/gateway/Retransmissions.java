@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.gateway;
 
-import dev.zonekeeper.dns.net.ClientAddress;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,9 +15,9 @@ import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
- * The updates that are in flight and those answered lately, so that a client that sends the same
- * bytes again gets the one answer again and not a second update. An update with prerequisites (RFC
- * 2136 section 2.4) would fail the second time only because its first answer was lost.
+ * The signed updates that are in flight and those answered lately, so that a client that sends the
+ * same bytes again gets the one answer again and not a second update. An update with prerequisites
+ * (RFC 2136 section 2.4) would fail the second time only because its first answer was lost.
  *
  * <p>An answer holds until another update has changed one of its names: then it might be false. Nor
  * is the update applied once more: these bytes may be a copy that was late, and undo what has come
@@ -57,34 +56,28 @@ final class Retransmissions {
   private static final Optional<Answer> PASSED_ON =
       Optional.of(Answer.notLeader("a copy of it is on its way to another member"));
 
-  /** Who sent which bytes, as a digest. */
+  /** The bytes of a signed message, as a digest. */
   record Key(long high, long low) {
     private static final MessageDigest SHA_256 = sha256();
 
-    /**
-     * For a message without a TSIG: these bytes, from this address and port. Another client may
-     * well send the same.
-     */
-    static Key of(byte[] message, ClientAddress client) {
-      return digest(message, 0, client.address().getAddress(), client.port());
+    /** For a message with SIG(0), which covers the ID: these bytes, through whichever member. */
+    static Key ofSig0(byte[] message) {
+      return digest(message, 0);
     }
 
     /**
      * For a message with a TSIG, which has the client's ID and the time: these bytes, whichever
      * member they come through. Proxies on the way give messages other IDs.
      */
-    static Key ofSigned(byte[] message) {
-      return digest(message, 2, new byte[0], 0);
+    static Key ofTsig(byte[] message) {
+      return digest(message, 2);
     }
 
-    private static Key digest(byte[] message, int from, byte[] address, int port) {
+    private static Key digest(byte[] message, int from) {
       try {
         // A copy costs less than a search among the security providers.
         MessageDigest sha = (MessageDigest) SHA_256.clone();
         sha.update(message, from, message.length - from);
-        sha.update(address);
-        sha.update((byte) (port >> 8));
-        sha.update((byte) port);
         ByteBuffer digest = ByteBuffer.wrap(sha.digest());
         return new Key(digest.getLong(), digest.getLong());
       } catch (CloneNotSupportedException e) {
@@ -115,7 +108,7 @@ final class Retransmissions {
     /** The id of its zone when a leader was asked last. */
     private String zone;
 
-    /** Who has signed it, if it is signed at all. */
+    /** The key that it says it is signed with; none for SIG(0). */
     private Optional<Name> signer;
 
     private boolean isLarge;
@@ -325,7 +318,7 @@ final class Retransmissions {
    * @param zone which zone of its name there is now, by {@link Commits#idOf}
    * @param signer the key that it says it is signed with
    * @param names the digests of those that it asks about or changes
-   * @param leader who leads now; another member that does remembers the answers to signed messages
+   * @param leader who leads now; another member that does remembers the answers
    * @param isFromPeer whether another member has passed it on
    */
   synchronized Arrival arrived(
@@ -342,7 +335,7 @@ final class Retransmissions {
         return new Outdated();
       }
     }
-    boolean knowsBetter = leader instanceof Leadership.There && signer.isPresent();
+    boolean knowsBetter = leader instanceof Leadership.There;
     if (known != null && !(knowsBetter && known.isDone)) {
       return known.again(isFromPeer);
     }

@@ -14,11 +14,17 @@ import static dev.zonekeeper.agent.gateway.Wire.withEdns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SIGRecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Messages at a member that does not lead, and while nobody does. */
@@ -222,7 +228,7 @@ class GatewayForwardTest {
     Member standby = scene.standby(patient(), leader);
     leader.commits.hold();
     Client client = scene.udp(standby);
-    byte[] sent = withEdns(update(7), 1232).toWire();
+    byte[] sent = signed(withEdns(update(7), 1232));
 
     client.send(sent);
     await().until(() -> leader.commits.waiting() == 1);
@@ -307,6 +313,36 @@ class GatewayForwardTest {
 
     assertThat(second).isEqualTo(first);
     assertThat(leader.named.received()).hasSize(1);
+  }
+
+  @Test
+  void soAreThoseWithSig0() throws Exception {
+    Member leader = scene.leader(patient());
+    Message update = update(7);
+    Instant now = Instant.now();
+    update.addRecord(
+        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, Wire.ZONE, new byte[64]),
+        Section.ADDITIONAL);
+
+    scene.udp(scene.standby(patient(), leader)).ask(update.toWire());
+    byte[] second = scene.udp(leader).ask(update.toWire());
+
+    assertThat(rcode(second)).isEqualTo(Rcode.NOERROR);
+    assertThat(leader.named.received()).hasSize(1);
+  }
+
+  /** A standby does not see what has changed since. */
+  @Test
+  void whatIsNotSignedIsJudgedAnewEachTime() throws Exception {
+    Member leader = scene.leader(patient());
+    Client client = scene.tcp(scene.standby(patient(), leader));
+    byte[] sent = update(7).toWire();
+
+    client.ask(sent);
+    leader.named.does(
+        (message, exchange) -> exchange.answer(Wire.withRcode(message, Rcode.NXDOMAIN)));
+
+    assertThat(rcode(client.ask(sent))).isEqualTo(Rcode.NXDOMAIN);
   }
 
   @Test

@@ -13,6 +13,7 @@ import static dev.zonekeeper.agent.gateway.Wire.rcode;
 import static dev.zonekeeper.agent.gateway.Wire.update;
 import static dev.zonekeeper.agent.gateway.Wire.why;
 import static dev.zonekeeper.agent.gateway.Wire.withEdns;
+import static dev.zonekeeper.agent.gateway.Wire.withRcode;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -461,7 +462,7 @@ class GatewayUpdateTest {
     Member leader = scene.leader(patient().withTimeouts(SHORT, LONG));
     leader.named.does((message, exchange) -> {});
     Client client = scene.udp(leader);
-    byte[] sent = withEdns(update(7), 1232).toWire();
+    byte[] sent = signed(withEdns(update(7), 1232));
 
     byte[] answer = client.ask(sent);
     byte[] again = client.ask(sent);
@@ -519,7 +520,7 @@ class GatewayUpdateTest {
       exchange.answer(noError(message));
     });
     Client client = scene.udp(leader);
-    byte[] sent = update(7).toWire();
+    byte[] sent = signed(update(7));
 
     client.send(sent);
     client.send(sent);
@@ -537,7 +538,7 @@ class GatewayUpdateTest {
   void theSameBytesAgainGetTheSameAnswerThoughTheyWouldFailNow() throws Exception {
     Member leader = scene.leader(patient());
     Client client = scene.udp(leader);
-    byte[] sent = update(7).toWire();
+    byte[] sent = signed(update(7));
 
     byte[] first = client.ask(sent);
     leader.named.does((message, exchange) -> exchange.answer(withRcode(message, Rcode.YXDOMAIN)));
@@ -668,11 +669,5 @@ class GatewayUpdateTest {
 
     assertThat(answer).isEqualTo(noError(update(2).toWire()));
     assertThat(client.receive()).isEqualTo(noError(update(1).toWire()));
-  }
-
-  private static byte[] withRcode(byte[] message, int rcode) {
-    byte[] answer = noError(message);
-    answer[3] = (byte) rcode;
-    return answer;
   }
 }

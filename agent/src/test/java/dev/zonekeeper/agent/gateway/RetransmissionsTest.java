@@ -7,8 +7,6 @@ import dev.zonekeeper.agent.gateway.Retransmissions.First;
 import dev.zonekeeper.agent.gateway.Retransmissions.Outdated;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.UpdatedNames;
-import dev.zonekeeper.dns.net.ClientAddress;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -119,22 +117,21 @@ class RetransmissionsTest {
   }
 
   @Test
-  void unsignedMessagesAreToldApartByAddressPortAndBytes() throws Exception {
-    Retransmissions.Key key = Retransmissions.Key.of(MESSAGE, client(1, 5000));
+  void messagesWithSig0AreToldApartByTheirIdsToo() {
+    Retransmissions.Key key = Retransmissions.Key.ofSig0(MESSAGE);
 
-    assertThat(Retransmissions.Key.of(MESSAGE.clone(), client(1, 5000))).isEqualTo(key);
-    assertThat(Retransmissions.Key.of(MESSAGE, client(1, 5001))).isNotEqualTo(key);
-    assertThat(Retransmissions.Key.of(MESSAGE, client(2, 5000))).isNotEqualTo(key);
-    assertThat(Retransmissions.Key.of(new byte[] {1, 2, 4}, client(1, 5000))).isNotEqualTo(key);
+    assertThat(Retransmissions.Key.ofSig0(MESSAGE.clone())).isEqualTo(key);
+    assertThat(Retransmissions.Key.ofSig0(new byte[] {0, 2, 3})).isNotEqualTo(key);
+    assertThat(Retransmissions.Key.ofSig0(new byte[] {1, 2, 4})).isNotEqualTo(key);
   }
 
   @Test
   void signedMessagesAreToldApartByTheirBytesAlone() {
-    Retransmissions.Key key = Retransmissions.Key.ofSigned(MESSAGE);
+    Retransmissions.Key key = Retransmissions.Key.ofTsig(MESSAGE);
 
-    assertThat(Retransmissions.Key.ofSigned(MESSAGE.clone())).isEqualTo(key);
-    assertThat(Retransmissions.Key.ofSigned(new byte[] {1, 2, 4})).isNotEqualTo(key);
-    assertThat(Retransmissions.Key.ofSigned(new byte[] {9, 9, 3})).as("another ID").isEqualTo(key);
+    assertThat(Retransmissions.Key.ofTsig(MESSAGE.clone())).isEqualTo(key);
+    assertThat(Retransmissions.Key.ofTsig(new byte[] {1, 2, 4})).isNotEqualTo(key);
+    assertThat(Retransmissions.Key.ofTsig(new byte[] {9, 9, 3})).as("another ID").isEqualTo(key);
   }
 
   /** It may be a copy that was late: once more applied it would undo what came between. */
@@ -304,10 +301,5 @@ class RetransmissionsTest {
     Update update = new Update(Name.fromConstantString("example.com."));
     names.forEach(update::delete);
     return UpdatedNames.digests(update.toWire());
-  }
-
-  private static ClientAddress client(int lastByte, int port) throws Exception {
-    return new ClientAddress(
-        InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, (byte) lastByte}), port);
   }
 }

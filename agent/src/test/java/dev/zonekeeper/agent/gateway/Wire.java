@@ -123,4 +123,10 @@ final class Wire {
         error,
         null);
   }
+
+  static byte[] withRcode(byte[] message, int rcode) {
+    byte[] answer = noError(message);
+    answer[3] = (byte) rcode;
+    return answer;
+  }
 }
