@@ -40,6 +40,7 @@ public final class Election {
       case Event.CommitAsked e -> FollowerTurn.commitAsked(t, e.epoch());
       case Event.LeaseHeard e -> t.leaseHeard(e.lease());
       case Event.LeaderUnreachable e -> FollowerTurn.leaderUnreachable(t);
+      case Event.StoodStill e -> FollowerTurn.stoodStill(t, e.time());
       case Event.Opinion e -> FollowerTurn.opinion(t, e);
       case Event.Claimed e -> FollowerTurn.claimed(t, e.claim());
       case Event.HigherEpoch e -> FollowerTurn.higherEpoch(t, e.epoch());

@@ -1,5 +1,6 @@
 package dev.zonekeeper.core;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /** What a member can learn. Every change of its role begins with one of these. */
@@ -42,6 +43,12 @@ public sealed interface Event {
 
   /** The connection to the leader was reset or refused. */
   record LeaderUnreachable() implements Event {}
+
+  /**
+   * This member has not run for so long, until now. That it has heard nothing meanwhile says
+   * nothing about the leader.
+   */
+  record StoodStill(Duration time) implements Event {}
 
   /**
    * Another member says whether it still hears the leader of that epoch.

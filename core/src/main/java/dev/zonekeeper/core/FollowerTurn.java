@@ -33,6 +33,11 @@ final class FollowerTurn {
     t.s.leaderUnreachable = true;
   }
 
+  static void stoodStill(Turn t, Duration time) {
+    Duration later = t.s.quietSince().plus(time);
+    t.s.leaderHeardAt = t.now.isAtOrAfter(later) ? later : t.now.elapsed();
+  }
+
   /** The leader waits until its followers have kept whom the lease names in sync. */
   static void remembered(Turn t, Memory memory) {
     Lease.Edition before = t.s.keptEdition();

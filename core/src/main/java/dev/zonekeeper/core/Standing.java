@@ -296,14 +296,15 @@ public final class Standing {
 
   /** Whether this member has reason to believe that the leader is gone. */
   public boolean suspectsLeader(Moment now) {
-    if (leaderUnreachable) {
-      return true;
-    }
-    Duration quietSince = leaderHeardAt;
-    if (lease.isPresent() && lease.get().termSince().compareTo(quietSince) > 0) {
-      quietSince = lease.get().termSince();
-    }
-    return now.isAtOrAfter(quietSince.plus(settings.silenceLimit()));
+    return leaderUnreachable || now.isAtOrAfter(quietSince().plus(settings.silenceLimit()));
+  }
+
+  /** When the leader was heard last, or its term began. */
+  Duration quietSince() {
+    return lease
+        .map(View::termSince)
+        .filter(began -> began.compareTo(leaderHeardAt) > 0)
+        .orElse(leaderHeardAt);
   }
 
   /**

@@ -63,6 +63,16 @@ class WhenToTakeOverTest {
   }
 
   @Test
+  void theTimeInWhichAMemberStoodStillIsNotTheLeadersSilence() {
+    Play b = Play.follower(B, lease(7).build()).afterMillis(700);
+
+    b.on(new Event.StoodStill(Duration.ofMillis(600)));
+
+    assertThat(b.afterMillis(649).did()).isEmpty();
+    assertThat(b.afterMillis(1).did()).containsExactly(new Action.AskOpinions(7));
+  }
+
+  @Test
   void theOthersAreNotAskedAtEveryEvent() {
     Play b = Play.follower(B, lease(7).build()).afterMillis(750);
     assertThat(b.afterMillis(10).did()).isEmpty();

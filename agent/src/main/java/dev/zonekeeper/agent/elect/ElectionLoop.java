@@ -42,6 +42,9 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
   private volatile View view = new Nobody("it has just started");
   private volatile boolean closed;
 
+  /** When the loop has looked at the time last; it does in each tick. */
+  private volatile Duration lookedAt;
+
   /**
    * Makes the loop; {@link #run} starts it.
    *
@@ -52,6 +55,7 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
     this.standing = first;
     this.ticker = ticker;
     this.tick = tick;
+    this.lookedAt = ticker.now().elapsed();
   }
 
   /** Lets an event happen, soon. */
@@ -84,7 +88,15 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
 
   /** Whether this member has reason to believe that the leader is gone. */
   public boolean suspectsLeader() {
-    return standing.suspectsLeader(ticker.now());
+    Moment now = ticker.now();
+    Duration awake = now.elapsed().minus(stoodStill(now)); // the loop may not know of that yet
+    return standing.suspectsLeader(new Moment(awake, now.wallClock()));
+  }
+
+  /** For how long the loop has not run, if that is a tick or more. */
+  private Duration stoodStill(Moment now) {
+    Duration late = now.elapsed().minus(lookedAt).minus(tick);
+    return late.compareTo(tick) >= 0 ? late : Duration.ZERO;
   }
 
   /**
@@ -97,6 +109,12 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
     while (!closed) {
       Duration wait = nextTick.minus(ticker.now().elapsed());
       Waiting next = events.poll(Math.max(0, wait.toNanos()), TimeUnit.NANOSECONDS);
+      Moment now = ticker.now();
+      Duration pause = stoodStill(now);
+      if (pause.isPositive()) {
+        step(new Event.StoodStill(pause), hands);
+      }
+      lookedAt = now.elapsed();
       if (next == null) {
         nextTick = ticker.now().elapsed().plus(tick);
         step(new Event.Tick(), hands);

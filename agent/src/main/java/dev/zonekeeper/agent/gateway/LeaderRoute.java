@@ -32,6 +32,11 @@ final class LeaderRoute {
      */
     Answer there(Leadership.There view, DnsPool leader)
         throws NotSentException, InterruptedException;
+
+    /** Whether its answer may be {@link Answer.Later} while nobody leads. */
+    default boolean mayGoOnLater() {
+      return false;
+    }
   }
 
   /** Where a message came in. */
@@ -51,6 +56,7 @@ final class LeaderRoute {
   private static final int PEER_HOLD_FRACTION = 4;
 
   private final Leadership leadership;
+  private final ViewChanges changes;
   private final Forwarding forwarding;
   private final Duration writeHold;
   private final GatewayCounters counters;
@@ -63,6 +69,7 @@ final class LeaderRoute {
       GatewayCounters counters,
       LongSupplier nanoTime) {
     this.leadership = leadership;
+    this.changes = new ViewChanges(leadership, writeHold);
     this.forwarding = forwarding;
     this.writeHold = writeHold;
     this.counters = counters;
@@ -127,10 +134,19 @@ final class LeaderRoute {
           held = true;
           counters.held();
         }
+        if (view instanceof Leadership.Nobody nobody && attempt.mayGoOnLater()) {
+          return new Answer.Later(changes.from(view, left), () -> after(nobody));
+        }
         leadership.awaitOther(view, min(wait, left));
         view = leadership.now();
         begun = Optional.empty();
       }
+    }
+
+    private Answer after(Leadership.Nobody nobody) throws InterruptedException {
+      return hold.get().isPositive()
+          ? from(leadership.now(), Optional.empty())
+          : Answer.notLeader(inFull(nobody.why(), nobody));
     }
 
     /** What fails later is tried again, too. */

@@ -105,6 +105,11 @@ final class UpdatePath {
                 hold,
                 _ -> relay.forward(request.message(), writer, leader));
           }
+
+          @Override
+          public boolean mayGoOnLater() {
+            return true;
+          }
         });
   }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,10 @@ class ElectionLoopTest {
   private static final MemberId SELF = new MemberId("a", "1");
   private static final MemberId OTHER = new MemberId("b", "1");
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration TICK = Duration.ofMillis(100);
   private static final Moment NOW = new Moment(SECOND, Instant.EPOCH);
 
+  private final AtomicReference<Moment> now = new AtomicReference<>(NOW);
   private final ElectionLoop election =
       new ElectionLoop(
           Standing.starting(
@@ -32,8 +35,8 @@ class ElectionLoopTest {
               SELF,
               Memory.NOTHING,
               NOW),
-          () -> NOW,
-          SECOND);
+          now::get,
+          TICK);
   private final Thread thread =
       Thread.ofVirtual()
           .start(() -> {
@@ -94,6 +97,29 @@ class ElectionLoopTest {
     election.learn(3, SECOND.multipliedBy(30));
 
     assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.YES);
+  }
+
+  @Test
+  void aMemberThatStoodStillSuspectsTheLeaderOnlyWhenItHasListenedForLongEnough()
+      throws InterruptedException {
+    see("b", 1);
+    election.awaitTaken();
+
+    pass(SECOND.multipliedBy(3));
+    assertThat(election.suspectsLeader()).isFalse();
+    election.awaitTaken();
+    assertThat(election.suspectsLeader()).isFalse();
+    assertThat(election.now()).isEqualTo(new Leadership.There("b", 1));
+
+    for (int i = 0; i < 10; i++) {
+      pass(TICK);
+      election.awaitTaken();
+    }
+    assertThat(election.suspectsLeader()).isTrue();
+  }
+
+  private void pass(Duration time) {
+    now.updateAndGet(before -> new Moment(before.elapsed().plus(time), before.wallClock()));
   }
 
   private void see(String holder, long epoch) {

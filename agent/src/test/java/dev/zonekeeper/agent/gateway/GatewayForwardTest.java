@@ -164,7 +164,8 @@ class GatewayForwardTest {
 
     client.send(update(1).toWire());
     client.send(update(2).toWire());
-    await().until(() -> one.leadership.waiting() == 2);
+    await().until(() -> one.count("zonekeeper_gateway_held") == 2);
+    await().untilAsserted(() -> assertThat(one.leadership.waiting()).as("threads").isEqualTo(1));
     one.follows("other");
     client.receive();
     client.receive();
