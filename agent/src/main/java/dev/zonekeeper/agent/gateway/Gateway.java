@@ -76,6 +76,12 @@ public final class Gateway {
           "it was answered before, and what it is about has changed since, or may have; to do it"
               + " once more, sign it anew");
 
+  /**
+   * A client gets no answer then, and waits for that to its first. A member would keep its seat.
+   */
+  private static final Answer SURPLUS =
+      Answer.unknown(ExtendedError.OTHER, "too many copies wait; the update may have been applied");
+
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
   private static final String NOT_TRANSFERABLE =
@@ -144,7 +150,7 @@ public final class Gateway {
     this.isFull = isFull;
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
-    this.waitingRoom = new WaitingRoom(counters.limits(), settings.namedTimeout());
+    this.waitingRoom = new WaitingRoom(counters.limits());
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -295,7 +301,7 @@ public final class Gateway {
     } catch (WaitingRoom.NoRoomException e) {
       return Answer.notTaken(e.getMessage());
     }
-    return onlyOnce(request, update, origin);
+    return onlyOnce(request, update, seat, origin);
   }
 
   /** The key of ours that has signed a message. */
@@ -309,7 +315,8 @@ public final class Gateway {
   }
 
   /** If the first of several retransmissions is not answered, none of them is. */
-  private Answer onlyOnce(Request request, Peek.Readable update, Origin origin)
+  private Answer onlyOnce(
+      Request request, Peek.Readable update, WaitingRoom.Seat seat, Origin origin)
       throws NotSentException, InterruptedException {
     if (hasJustWoken.getAsBoolean()) {
       return UpdateRelay.MAY_BE_OLD;
@@ -317,7 +324,7 @@ public final class Gateway {
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(request, update);
     if (key.isEmpty()) {
-      return updates.take(request, update, origin, _ -> {}, () -> {});
+      return updates.take(request, update, seat, origin, _ -> {}, () -> {});
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
@@ -330,6 +337,7 @@ public final class Gateway {
                   updates.take(
                       request,
                       update,
+                      seat,
                       origin,
                       asked -> first.asks(asked, zoneId(update, asked)),
                       first::judged),
@@ -337,7 +345,8 @@ public final class Gateway {
               first::abandon);
       case Retransmissions.Again again -> {
         counters.retransmission();
-        Answer answer = again.answer().orElseGet(Answer.Sent::new);
+        Answer answer =
+            again.answer().orElse(origin == Origin.CLIENT ? new Answer.Sent() : SURPLUS);
         yield answer instanceof Answer.Relayed made ? made.to(message) : answer;
       }
       case Retransmissions.Outdated() -> {

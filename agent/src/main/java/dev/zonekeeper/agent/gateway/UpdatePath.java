@@ -15,6 +15,8 @@ import java.util.function.Supplier;
 
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
+  private static final Answer NO_ROOM = Answer.notTaken("too many large updates are under way");
+
   /** No member's name. */
   private static final String THIS_MEMBER = "";
 
@@ -75,12 +77,16 @@ final class UpdatePath {
    * Takes an update to the leader and returns what its client is to be told, perhaps {@linkplain
    * Answer.Later later}.
    *
+   * <p>All that it waits for it waits for here, where its hold runs and its copies know of it:
+   * passed on late, it might undo what its client has sent since.
+   *
    * @param asked told which leader gets it; the last one has given the answer
    * @param judged told when this member's named has judged it
    */
   Answer take(
       Request request,
       Peek.Readable update,
+      WaitingRoom.Seat seat,
       Origin origin,
       Consumer<Leadership.View> asked,
       Runnable judged)
@@ -93,17 +99,19 @@ final class UpdatePath {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             asked.accept(view);
-            return apply(request, writer, view, judged);
+            return seat.findsRoomForNames(settings.namedTimeout())
+                ? apply(request, writer, view, judged)
+                : NO_ROOM;
           }
 
           @Override
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
             asked.accept(view);
-            return inTurn(
-                new To<>(view.member(), writer),
-                hold,
-                _ -> relay.forward(request.message(), writer, leader));
+            Turns.Work forward = _ -> relay.forward(request.message(), writer, leader);
+            return seat.findsRoomForNames(hold.get().dividedBy(2))
+                ? inTurn(new To<>(view.member(), writer), hold, forward)
+                : NO_ROOM;
           }
 
           @Override

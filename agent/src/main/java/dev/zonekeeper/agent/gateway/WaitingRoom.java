@@ -80,15 +80,10 @@ final class WaitingRoom {
   private final Portions<Optional<Name>> longMessagesOfStrangers =
       new Portions<>(MOST_OCTETS_OF_A_KEY / 2, 1);
 
-  private final Duration patience;
   private final AtLimit limits;
 
-  /**
-   * @param patience how long a large update waits for room; no other message does
-   */
-  WaitingRoom(AtLimit limits, Duration patience) {
+  WaitingRoom(AtLimit limits) {
     this.limits = limits;
-    this.patience = patience;
   }
 
   /**
@@ -100,21 +95,21 @@ final class WaitingRoom {
     return new Seat(message, signer);
   }
 
-  /** The room that one message takes, until it is closed. For one thread. */
+  /** The room that one message takes, until it is closed. For one thread at a time. */
   final class Seat implements AutoCloseable {
     private final byte[] message;
     private final Supplier<Optional<Name>> signer;
     private final List<Runnable> toGiveBack = new ArrayList<>(1);
+    private boolean hasNames;
 
     private Seat(byte[] message, Supplier<Optional<Name>> signer) {
       this.message = message;
       this.signer = signer;
     }
 
-    void takeForUpdate(InetAddress from) throws NoRoomException, InterruptedException {
+    void takeForUpdate(InetAddress from) throws NoRoomException {
       sit(from, updatesOfStrangers);
       takeOctets();
-      takeNames();
     }
 
     void takeForQuery(InetAddress from) throws NoRoomException {
@@ -158,19 +153,26 @@ final class WaitingRoom {
       toGiveBack.add(() -> seats.giveBack(who, 1));
     }
 
-    private void takeNames() throws NoRoomException, InterruptedException {
+    /**
+     * Takes room for the names of a large update, unless it has that. Nothing else is waited for
+     * here.
+     *
+     * @param patience how long to wait for that of its key, and again for that of all
+     */
+    boolean findsRoomForNames(Duration patience) throws InterruptedException {
       int names = UpdatedNames.atMost(message);
-      if (names <= FEW_NAMES) {
-        return;
+      if (hasNames || names <= FEW_NAMES) {
+        return true;
       }
       Optional<Name> key = signer.get();
       Shares<Optional<Name>> room = key.isPresent() ? largeUpdates : largeUpdatesOfStrangers;
       try {
         toGiveBack.add(room.enter(key, names, message.length, patience)::close);
+        hasNames = true;
       } catch (Admission.QueueFullException e) {
         limits.reached(AtLimit.Limit.LARGE_UPDATES, () -> Gateway.nameOf(room.greediest(key)));
-        throw new NoRoomException("too many large updates are under way");
       }
+      return hasNames;
     }
 
     @Override

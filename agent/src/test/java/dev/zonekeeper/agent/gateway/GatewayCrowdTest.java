@@ -249,6 +249,65 @@ class GatewayCrowdTest {
     }
   }
 
+  @Test
+  void aLargeUpdateWaitsForRoomAtAStandbyNoLongerThanItIsHeld() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Member standby = scene.standby(patient().withWriteHold(Scene.SHORT), leader);
+    takeRoomForNames(standby, leader);
+
+    byte[] answer = scene.udp(standby).ask(large(0, 5));
+
+    assertThat(Wire.why(answer)).isEqualTo("too many large updates are under way");
+  }
+
+  /** Else one could be answered, and forgotten, while the other waits. */
+  @Test
+  void copiesOfALargeUpdateThatWaitsForRoomKnowOfIt() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    takeRoomForNames(leader, leader);
+    byte[] update = large(0, 5);
+
+    scene.udp(leader).send(update);
+    scene.peer(leader).send(update);
+
+    await().until(() -> leader.count("zonekeeper_gateway_retransmissions") == 1);
+    assertThat(leader.named.received()).hasSize(10);
+  }
+
+  @Test
+  void aMemberIsAnsweredEvenForOneCopyTooMany() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    byte[] update = Scene.signed(Wire.update(1));
+    Client client = scene.tcp(leader);
+    for (int i = 0; i < 18; i++) {
+      client.send(update);
+    }
+    await()
+        .until(() ->
+            leader.count("zonekeeper_gateway_retransmissions") == 17
+                && leader.clients.messagesInFlight() == 17);
+
+    assertThat(Wire.rcode(scene.peer(leader).ask(update))).isEqualTo(Rcode.SERVFAIL);
+  }
+
+  /** All 37,500 of the key. */
+  private void takeRoomForNames(Member at, Member leader) throws IOException {
+    Client client = scene.tcp(at);
+    for (int id = 1; id <= 10; id++) {
+      client.send(large(id, 3_750));
+    }
+    await().until(() -> leader.named.working() == 10);
+  }
+
+  private static byte[] large(int id, int prerequisites) {
+    Update update = new Update(Wire.ZONE);
+    update.getHeader().setID(id);
+    for (int i = 0; i < prerequisites; i++) {
+      update.absent(Wire.ZONE, Type.TXT);
+    }
+    return Scene.signed(Wire.withEdns(update, 1232));
+  }
+
   private Member standbyWithoutAPlace(GatewaySettings settings, Member leader) throws IOException {
     Member standby = scene.standby(settings.withBounds(1, CLIENTS), leader);
     scene.udp(standby).send(Scene.signed(Wire.update(1)));

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 
 class WaitingRoomTest {
-  private final WaitingRoom room =
-      new WaitingRoom(new AtLimit(new SimpleMeterRegistry(), () -> 0), Duration.ZERO);
+  private final WaitingRoom room = new WaitingRoom(new AtLimit(new SimpleMeterRegistry(), () -> 0));
 
   @Test
   void queries_without_a_key_leave_seats_for_other_addresses_and_for_keys() {
