@@ -71,11 +71,6 @@ public final class Gateway {
   private static final String SOA_UNREADABLE =
       "the message gives the zone an SOA record, and cannot be read, or not with another serial";
 
-  private static final Answer OUTDATED =
-      Answer.notTaken(
-          "it was answered before, and what it is about has changed since, or may have; to do it"
-              + " once more, sign it anew");
-
   /**
    * A client gets no answer then, and waits for that to its first. A member would keep its seat.
    */
@@ -324,7 +319,7 @@ public final class Gateway {
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(request, update);
     if (key.isEmpty()) {
-      return updates.take(request, update, seat, origin, _ -> {}, () -> {});
+      return updates.take(request, update, seat, origin, _ -> true, () -> {});
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
@@ -351,7 +346,7 @@ public final class Gateway {
       }
       case Retransmissions.Outdated() -> {
         counters.retransmission();
-        yield OUTDATED;
+        yield UpdatePath.OUTDATED;
       }
     };
   }

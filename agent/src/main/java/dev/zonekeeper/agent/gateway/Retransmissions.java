@@ -156,15 +156,23 @@ final class Retransmissions {
       names = NONE;
     }
 
-    /** That leader gets it now, for the zone with that id. */
-    void asks(Leadership.View next, String zoneNow) {
+    /**
+     * That leader gets it now, for the zone with that id.
+     *
+     * @return false if it must not: another has answered it before, and only that one knows of it
+     */
+    boolean asks(Leadership.View next, String zoneNow) {
       synchronized (Retransmissions.this) {
+        if (before != null && !before.leader.equals(next)) {
+          return false;
+        }
         leader = next;
         zone = zoneNow;
         if (joinedByPeers != null && next instanceof Leadership.There) {
           joinedByPeers.complete(PASSED_ON);
           joinedByPeers = null;
         }
+        return true;
       }
     }
 

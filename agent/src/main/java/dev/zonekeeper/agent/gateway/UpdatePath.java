@@ -10,11 +10,16 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The way of an UPDATE: to the leader's named, and back once its effect is committed. */
 final class UpdatePath {
+  static final Answer OUTDATED =
+      Answer.notTaken(
+          "it was answered before, and what it is about has changed since, or may have; to do it"
+              + " once more, sign it anew");
+
   private static final Answer NO_ROOM = Answer.notTaken("too many large updates are under way");
 
   /** No member's name. */
@@ -80,7 +85,8 @@ final class UpdatePath {
    * <p>All that it waits for it waits for here, where its hold runs and its copies know of it:
    * passed on late, it might undo what its client has sent since.
    *
-   * @param asked told which leader gets it; the last one has given the answer
+   * @param asks told which leader is to get it, and says whether that may; the last one has given
+   *     the answer
    * @param judged told when this member's named has judged it
    */
   Answer take(
@@ -88,7 +94,7 @@ final class UpdatePath {
       Peek.Readable update,
       WaitingRoom.Seat seat,
       Origin origin,
-      Consumer<Leadership.View> asked,
+      Predicate<Leadership.View> asks,
       Runnable judged)
       throws InterruptedException {
     Writer writer = new Writer(update);
@@ -98,7 +104,9 @@ final class UpdatePath {
         new LeaderRoute.Attempt() {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
-            asked.accept(view);
+            if (!asks.test(view)) {
+              return OUTDATED;
+            }
             return seat.findsRoomForNames(settings.namedTimeout())
                 ? apply(request, writer, view, judged)
                 : NO_ROOM;
@@ -107,7 +115,9 @@ final class UpdatePath {
           @Override
           public Answer there(Leadership.There view, DnsPool leader)
               throws NotSentException, InterruptedException {
-            asked.accept(view);
+            if (!asks.test(view)) {
+              return OUTDATED;
+            }
             Turns.Work forward = _ -> relay.forward(request.message(), writer, leader);
             return seat.findsRoomForNames(hold.get().dividedBy(2))
                 ? inTurn(new To<>(view.member(), writer), hold, forward)

@@ -110,6 +110,25 @@ class GatewayForwardTest {
   }
 
   @Test
+  void norDoTheyReachTheNextIfTheyComeBeforeItIsKnownThatTheLeaderIsGone() throws Exception {
+    Member leader = scene.leader(patient());
+    Member standby = scene.standby(patient(), leader);
+    Client client = scene.udp(standby);
+    byte[] sent = signed(withEdns(update(7), 1232));
+    assertThat(rcode(client.ask(sent))).isEqualTo(Rcode.NOERROR);
+    Member gone = scene.member(patient());
+    gone.peers.close();
+    standby.knows("leader", gone);
+    client.send(sent);
+    await().until(() -> standby.count("zonekeeper_gateway_held") == 1);
+
+    standby.leads();
+
+    assertThat(why(client.receive())).contains("sign it anew");
+    assertThat(standby.named.received()).isEmpty();
+  }
+
+  @Test
   void aForwardedUpdateIsAnsweredOnceItIsCommittedAtTheLeader() throws Exception {
     Member leader = scene.leader(patient());
     Member standby = scene.standby(patient(), leader);
