@@ -14,8 +14,8 @@ import org.xbill.DNS.Name;
 
 /**
  * Seats for the messages that a gateway has under way, whichever port they came in at and whatever
- * they wait for. Each has a thread, some 8 KB: all together take half of the heap's reserve, and
- * are fewer than a port handles, so members still hear each other.
+ * they wait for. Each may have a thread, some 8 KB: all together take half of the heap's reserve,
+ * and are fewer than a port handles, so members still hear each other.
  *
  * <p>A key may have three times as many as it leaves free, and so may an address of what no key of
  * ours has signed. To tell whose a message is takes a signature's time, so the first few are not
