@@ -342,7 +342,12 @@ public final class Gateway {
         counters.retransmission();
         Answer answer =
             again.answer().orElse(origin == Origin.CLIENT ? new Answer.Sent() : SURPLUS);
-        yield answer instanceof Answer.Relayed made ? made.to(message) : answer;
+        if (!(answer instanceof Answer.Relayed made)) {
+          yield answer;
+        }
+        yield again.isKept() && leader instanceof Leadership.Here here
+            ? updates.repeat(made.to(message), update, here)
+            : made.to(message);
       }
       case Retransmissions.Outdated() -> {
         counters.retransmission();

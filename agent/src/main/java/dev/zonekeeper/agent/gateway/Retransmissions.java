@@ -225,7 +225,7 @@ final class Retransmissions {
 
     private Again again(boolean isFromPeer) {
       if (isDone) {
-        return new Again(CompletableFuture.completedFuture(Optional.of(answer)));
+        return new Again(CompletableFuture.completedFuture(Optional.of(answer)), true);
       }
       if (isFromPeer && leader instanceof Leadership.There) {
         return new Again(CompletableFuture.completedFuture(PASSED_ON));
@@ -248,9 +248,20 @@ final class Retransmissions {
   /** It was seen before. */
   static final class Again implements Arrival {
     private final CompletableFuture<Optional<Answer>> answer;
+    private final boolean isKept;
 
     private Again(CompletableFuture<Optional<Answer>> answer) {
+      this(answer, false);
+    }
+
+    private Again(CompletableFuture<Optional<Answer>> answer, boolean isKept) {
       this.answer = answer;
+      this.isKept = isKept;
+    }
+
+    /** Whether the first was answered before this came. That holds if nobody else has led since. */
+    boolean isKept() {
+      return isKept;
     }
 
     /** Waits for the answer to the first; empty: there is none. */

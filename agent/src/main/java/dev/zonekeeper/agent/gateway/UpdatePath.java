@@ -9,6 +9,7 @@ import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -129,6 +130,24 @@ final class UpdatePath {
             return true;
           }
         });
+  }
+
+  /**
+   * Gives a kept answer once more, when the members have confirmed that this one still leads: one
+   * that was deposed in its sleep knows nothing of what has changed since.
+   */
+  Answer repeat(Answer kept, Peek.Readable update, Leadership.Here view)
+      throws NotSentException, InterruptedException {
+    Turns.Work confirm =
+        _ -> {
+          try (var nothing = commits.applying(update.name(), List.of())) {
+            nothing.settle();
+            return route.changedSince(view) ? OUTDATED : kept;
+          } catch (NotCommittedException e) {
+            return OUTDATED;
+          }
+        };
+    return inTurn(new To<>(THIS_MEMBER, new Writer(update)), settings::namedTimeout, confirm);
   }
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)

@@ -549,6 +549,18 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void butNotFromALeaderThatWasDeposedAndDoesNotKnowItYet() throws Exception {
+    Member leader = scene.leader(patient());
+    Client client = scene.udp(leader);
+    byte[] sent = signed(withEdns(update(7), 1232));
+    client.ask(sent);
+
+    leader.commits.fail("a member knows a higher epoch");
+
+    assertThat(why(client.ask(sent))).contains("sign it anew");
+  }
+
+  @Test
   void theSameUnsignedBytesOfAnotherClientAreAnotherUpdate() throws Exception {
     Member leader = scene.leader(patient());
     byte[] sent = update(7).toWire();
