@@ -42,7 +42,7 @@ public final class CommitDesk implements Commits {
 
   /**
    * An update for a zone that is not one of ours: named refuses it, unless the zone is made
-   * meanwhile.
+   * meanwhile. Another leader may have made it, so the members confirm the catalog again.
    */
   private final class NotOurs implements Applying {
     private final int begunBefore = begun.get();
@@ -59,11 +59,17 @@ public final class CommitDesk implements Commits {
     public void withdraw() {}
 
     @Override
-    public long settle() throws NotCommittedException {
+    public long settle() throws NotCommittedException, InterruptedException {
       if (begun.get() != begunBefore) {
         throw new NotCommittedException("a zone was made meanwhile");
       }
-      return System.nanoTime();
+      ZoneCommitter catalog = zones.get(ZoneSpec.CATALOG);
+      if (catalog == null) {
+        return System.nanoTime();
+      }
+      try (Applying question = catalog.intake().applying(Set.of())) {
+        return question.settle();
+      }
     }
   }
 

@@ -508,6 +508,24 @@ final class CommitDeskTest {
   }
 
   @Test
+  void nor_one_for_a_zone_that_it_does_not_have() throws Exception {
+    zone.counts.set(false);
+    member = CommitDeskTest::confirmed;
+    desk.zones(List.of(spec(ZoneSpec.CATALOG, 0)), Set.of(), Set.of());
+    desk.waitFor(Set.of(OTHER), 2);
+    desk.open(EPOCH);
+    desk.applying(ZONE, Set.of(WWW)).settle();
+    member = CommitDeskTest::followsAnother;
+
+    var settling = new FutureTask<>(desk.applying(ZONE, Set.of(WWW))::settle);
+    Thread.startVirtualThread(settling);
+    await().until(() -> !higherEpochs.isEmpty());
+    desk.close("the lease is another member's");
+
+    assertThatThrownBy(settling::get).hasCauseInstanceOf(NotCommittedException.class);
+  }
+
+  @Test
   void an_update_of_an_earlier_term_is_not_answered_in_a_later_one() throws Exception {
     member = CommitDeskTest::confirmed;
     lead();
