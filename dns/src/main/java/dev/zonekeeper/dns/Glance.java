@@ -74,6 +74,8 @@ final class Glance {
               yield true;
             }
             case Type.HIP -> response || !NamesInData.hasCompressedList(message, cursor);
+            case Type.KEY, Type.DNSKEY, Type.CDNSKEY, NamesInData.RKEY ->
+                response || !NamesInData.hasCompressedAlgorithm(message, cursor);
             default -> true;
           };
       boolean isOdd =

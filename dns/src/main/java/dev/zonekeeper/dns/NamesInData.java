@@ -7,10 +7,13 @@ import org.xbill.DNS.Type;
  * where RFC 3597 section 4 allows none: a record may be longer in the zone than in the message.
  */
 final class NamesInData {
+  static final int RKEY = 57;
   private static final int TALINK = 58;
   private static final int DSYNC = 66;
   private static final int LP = 107;
   private static final int AMTRELAY = 260;
+
+  private static final int PRIVATEDNS = 253;
 
   /** The type of gateway or relay that is a name (RFC 4025 section 2.3, RFC 8777 section 4.2.3). */
   private static final int BY_NAME = 3;
@@ -66,6 +69,21 @@ final class NamesInData {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether it is a key of the algorithm PRIVATEDNS, and the name with which that begins has a
+   * pointer, which RFC 4034 section A.1.1 forbids. Everywhere else keys are taken as they are.
+   */
+  static boolean hasCompressedAlgorithm(byte[] message, RecordCursor key) {
+    int at = 4;
+    if (octet(message, key, at - 1) != PRIVATEDNS) {
+      return false;
+    }
+    while (octet(message, key, at) > 0 && octet(message, key, at) <= 63) {
+      at += 1 + octet(message, key, at);
+    }
+    return octet(message, key, at) > 63;
   }
 
   /** How many labels the rendezvous servers have, with those of the root; 0 for other types. */

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
@@ -72,6 +73,14 @@ class NamesInDataTest {
     assertThat(Peek.of(adding(Type.HIP, keys + "02c00c00", 1))).isInstanceOf(Peek.Readable.class);
     assertThat(Peek.of(adding(Type.HIP, keys + "016100" + POINTER, 1)))
         .isInstanceOf(Peek.Malformed.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {25, 48, 57, 60})
+  void so_is_one_with_a_pointer_in_the_name_of_a_private_algorithm(int type) {
+    assertThat(Peek.of(adding(type, "010003fd016100c00c", 1))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(adding(type, "0100030dc00c", 1))).isInstanceOf(Peek.Readable.class);
+    assertThat(Peek.of(adding(type, "010003fd0161c00c", 1))).isInstanceOf(Peek.Malformed.class);
   }
 
   @Test

@@ -120,9 +120,7 @@ final class UpdatePath {
               return OUTDATED;
             }
             Turns.Work forward = _ -> relay.forward(request.message(), writer, leader);
-            return seat.findsRoomForNames(hold.get().dividedBy(2))
-                ? inTurn(new To<>(view.member(), writer), hold, forward)
-                : NO_ROOM;
+            return inTurn(new To<>(view.member(), writer), hold, forward);
           }
 
           @Override

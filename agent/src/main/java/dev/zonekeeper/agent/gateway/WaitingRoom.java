@@ -21,7 +21,8 @@ import org.xbill.DNS.Name;
  * ours has signed. To tell whose a message is takes a signature's time, so the first few are not
  * asked.
  *
- * <p>Long messages need room for their octets, too, and large updates for their names.
+ * <p>Long messages need room for their octets, too, and large updates for their names at the
+ * leader.
  */
 final class WaitingRoom {
   private static final int OF_ANYBODY = 256;

@@ -250,14 +250,18 @@ class GatewayCrowdTest {
   }
 
   @Test
-  void aLargeUpdateWaitsForRoomAtAStandbyNoLongerThanItIsHeld() throws Exception {
+  void aLargeUpdateWaitsForRoomAtTheLeaderAndNotAtAStandby() throws Exception {
     Member leader = answeringOnlyNumberZero(AT_NAMED);
     Member standby = scene.standby(patient().withWriteHold(Scene.SHORT), leader);
     takeRoomForNames(standby, leader);
+    Client client = scene.udp(standby);
 
-    byte[] answer = scene.udp(standby).ask(large(0, 5));
+    client.send(large(0, 5));
+    await().until(() -> leader.peers.messagesInFlight() == 11);
+    assertThat(leader.named.received()).hasSize(10);
+    over.countDown();
 
-    assertThat(Wire.why(answer)).isEqualTo("too many large updates are under way");
+    assertThat(Wire.rcode(client.receive())).isEqualTo(Rcode.NOERROR);
   }
 
   /** Else one could be answered, and forgotten, while the other waits. */
