@@ -13,6 +13,7 @@ import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.Request;
 import dev.zonekeeper.dns.SoaUpdate;
 import dev.zonekeeper.dns.UpdatedNames;
+import dev.zonekeeper.dns.net.DnsHeader;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -100,6 +101,7 @@ public final class Gateway {
   private final LongSupplier nanoTime;
   private final FailureLog failures;
   private final WaitingRoom waitingRoom;
+  private final LongStrangers longStrangers;
 
   /**
    * @param forUpdates the way through this member's named, on connections that no crowd of queries
@@ -146,6 +148,7 @@ public final class Gateway {
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
     this.waitingRoom = new WaitingRoom(counters.limits());
+    this.longStrangers = new LongStrangers(replies);
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -175,6 +178,22 @@ public final class Gateway {
   }
 
   private void handle(byte[] message, Exchange exchange, Origin origin)
+      throws IOException, InterruptedException {
+    if (!longStrangers.include(message)) {
+      read(message, exchange, origin);
+    } else if (longStrangers.enter()) {
+      try {
+        read(message, exchange, origin);
+      } finally {
+        longStrangers.leave();
+      }
+    } else {
+      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(Optional.empty()));
+      exchange.answer(DnsHeader.servfail(message));
+    }
+  }
+
+  private void read(byte[] message, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
     switch (Peek.of(message)) {
       case Peek.Unreadable() -> counters.message(Kind.UNREADABLE);

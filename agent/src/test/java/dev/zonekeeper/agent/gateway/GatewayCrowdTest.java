@@ -294,6 +294,21 @@ class GatewayCrowdTest {
     assertThat(Wire.rcode(scene.peer(leader).ask(update))).isEqualTo(Rcode.SERVFAIL);
   }
 
+  @Test
+  void fewLongUpdatesWithoutAKeyAreReadAtOnceAndThoseWithOneDoNotWaitForThem() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Client stranger = scene.tcp(leader);
+    for (int id = 1; id <= 3; id++) {
+      byte[] forged = large(id, 100);
+      forged[forged.length - 10] ^= 1; // in its MAC
+      stranger.send(forged);
+    }
+
+    assertThat(Wire.rcode(stranger.receive())).isEqualTo(Rcode.SERVFAIL);
+    await().until(() -> leader.named.working() == 2);
+    assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
+  }
+
   /** All 37,500 of the key. */
   private void takeRoomForNames(Member at, Member leader) throws IOException {
     Client client = scene.tcp(at);

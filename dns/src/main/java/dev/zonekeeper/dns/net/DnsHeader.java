@@ -1,7 +1,7 @@
 package dev.zonekeeper.dns.net;
 
 /** The few header fields (RFC 1035 4.1.1) that the transport needs. */
-final class DnsHeader {
+public final class DnsHeader {
 
   static final int LENGTH = 12;
 
@@ -27,7 +27,7 @@ final class DnsHeader {
   }
 
   /** A header alone: the request's ID, opcode and RD, QR set, and SERVFAIL. */
-  static byte[] servfail(byte[] request) {
+  public static byte[] servfail(byte[] request) {
     byte[] answer = new byte[LENGTH];
     answer[0] = request[0];
     answer[1] = request[1];
