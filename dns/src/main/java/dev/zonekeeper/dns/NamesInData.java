@@ -58,6 +58,18 @@ final class NamesInData {
     return true;
   }
 
+  /** How many labels and pointers have to be followed to read them. */
+  static int steps(byte[] message, RecordCursor record) {
+    Names names = names(message, record);
+    int steps = 0;
+    int at = record.dataAt() + names.offset;
+    for (int left = names.count; left > 0 && at >= 0 && at < record.end(); left--) {
+      steps += PointerChains.steps(message, at);
+      at = Wire.skipName(message, at);
+    }
+    return steps;
+  }
+
   /**
    * Whether it is a HIP record with a pointer among its rendezvous servers, which RFC 8005 section
    * 5.6 forbids. No other type has any number of names: 800 octets would make a record of 64 KiB.

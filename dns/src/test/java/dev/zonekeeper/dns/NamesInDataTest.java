@@ -84,6 +84,12 @@ class NamesInDataTest {
   }
 
   @Test
+  void thousands_of_names_are_costly_only_if_they_are_deep() {
+    assertThat(PointerChains.areCostly(adding(Type.PTR, POINTER, 4_000))).isFalse();
+    assertThat(PointerChains.areCostly(adding(Type.PTR, "c111", 4_000))).as("a loop").isTrue();
+  }
+
+  @Test
   void the_servers_of_a_hip_record_have_few_labels() {
     String servers = "010200010101" + "016100".repeat(32);
 

@@ -101,7 +101,7 @@ public final class Gateway {
   private final LongSupplier nanoTime;
   private final FailureLog failures;
   private final WaitingRoom waitingRoom;
-  private final LongStrangers longStrangers;
+  private final CostlyUpdates costly;
 
   /**
    * @param forUpdates the way through this member's named, on connections that no crowd of queries
@@ -148,7 +148,7 @@ public final class Gateway {
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
     this.waitingRoom = new WaitingRoom(counters.limits());
-    this.longStrangers = new LongStrangers(replies);
+    this.costly = new CostlyUpdates(replies);
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -179,16 +179,20 @@ public final class Gateway {
 
   private void handle(byte[] message, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
-    if (!longStrangers.include(message)) {
+    if (!costly.include(message)) {
       read(message, exchange, origin);
-    } else if (longStrangers.enter()) {
+    } else if (costly.enter()) {
       try {
         read(message, exchange, origin);
       } finally {
-        longStrangers.leave();
+        costly.leave();
       }
     } else {
-      counters.limits().reached(AtLimit.Limit.OCTETS, () -> nameOf(Optional.empty()));
+      counters
+          .limits()
+          .reached(
+              AtLimit.Limit.OCTETS,
+              () -> "address " + exchange.client().address().getHostAddress());
       exchange.answer(DnsHeader.servfail(message));
     }
   }
