@@ -83,8 +83,8 @@ final class UpdatePath {
    * Takes an update to the leader and returns what its client is to be told, perhaps {@linkplain
    * Answer.Later later}.
    *
-   * <p>All that it waits for it waits for here, where its hold runs and its copies know of it:
-   * passed on late, it might undo what its client has sent since.
+   * <p>Once it is read it waits only here, where its hold runs and its copies know of it: passed on
+   * late, it might undo what its client has sent since.
    *
    * @param asks told which leader is to get it, and says whether that may; the last one has given
    *     the answer
