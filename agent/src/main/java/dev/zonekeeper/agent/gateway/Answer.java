@@ -4,7 +4,6 @@ import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /** What comes back for a message of a client. */
 sealed interface Answer {
@@ -65,31 +64,6 @@ sealed interface Answer {
      * @throws NotSentException nothing has happened: try again
      */
     Answer take() throws NotSentException, InterruptedException;
-  }
-
-  /** Takes a step, and runs something when that has given the answer or failed, now or later. */
-  static Answer andFinally(Step step, Runnable atLast)
-      throws NotSentException, InterruptedException {
-    return andFinally(step, _ -> {}, atLast);
-  }
-
-  /** The same, and has the answer noted before that. */
-  static Answer andFinally(Step step, Consumer<Answer> note, Runnable atLast)
-      throws NotSentException, InterruptedException {
-    boolean waits = false;
-    try {
-      Answer answer = step.take();
-      if (answer instanceof Later later) {
-        waits = true;
-        return new Later(later.event(), () -> andFinally(later.next(), note, atLast));
-      }
-      note.accept(answer);
-      return answer;
-    } finally {
-      if (!waits) {
-        atLast.run();
-      }
-    }
   }
 
   /** What a message may have done although no answer of named to it is given out. */

@@ -295,31 +295,21 @@ public final class Gateway {
     long arrived = nanoTime.getAsLong();
     Request request = new Request(message);
     var seat = waitingRoom.seat(message, () -> keyOf(request, update));
-    Answer answer =
-        Answer.andFinally(
-            () -> seated(seat, request, update, exchange, origin),
-            made -> {
-              if (!(made instanceof Answer.Sent)) {
-                counters.updateTook(nanoTime.getAsLong() - arrived);
-              }
-            },
-            seat::close);
+    Answer answer;
+    try (var ending = new Ending(made -> took(made, arrived), seat::close)) {
+      seat.takeForUpdate(exchange.client().address());
+      answer = ending.of(onlyOnce(request, update, seat, origin));
+    } catch (WaitingRoom.NoRoomException e) {
+      answer = Answer.notTaken(e.getMessage());
+      took(answer, arrived);
+    }
     send(message, update, answer, exchange, origin);
   }
 
-  private Answer seated(
-      WaitingRoom.Seat seat,
-      Request request,
-      Peek.Readable update,
-      Exchange exchange,
-      Origin origin)
-      throws NotSentException, InterruptedException {
-    try {
-      seat.takeForUpdate(exchange.client().address());
-    } catch (WaitingRoom.NoRoomException e) {
-      return Answer.notTaken(e.getMessage());
+  private void took(Answer answer, long arrived) {
+    if (!(answer instanceof Answer.Sent)) {
+      counters.updateTook(nanoTime.getAsLong() - arrived);
     }
-    return onlyOnce(request, update, seat, origin);
   }
 
   /** The key of ours that has signed a message. */
@@ -349,18 +339,13 @@ public final class Gateway {
     String zone = zoneId(update, leader);
     return switch (retransmissions.arrived(
         key.get(), zone, update.tsigKey(), names, leader, origin != Origin.CLIENT)) {
-      case Retransmissions.First first ->
-          Answer.andFinally(
-              () ->
-                  updates.take(
-                      request,
-                      update,
-                      seat,
-                      origin,
-                      asked -> first.asks(asked, zoneId(update, asked)),
-                      first::judged),
-              answer -> remember(first, request, update, answer),
-              first::abandon);
+      case Retransmissions.First first -> {
+        try (var ending =
+            new Ending(answer -> remember(first, request, update, answer), first::abandon)) {
+          Predicate<Leadership.View> asks = asked -> first.asks(asked, zoneId(update, asked));
+          yield ending.of(updates.take(request, update, seat, origin, asks, first::judged));
+        }
+      }
       case Retransmissions.Again again -> {
         counters.retransmission();
         Answer answer =

@@ -2,9 +2,11 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -13,61 +15,108 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets so many messages of each through at a time, in the order they came. The others wait without
- * a thread: the stacks of thousands take Java's collector so long that heartbeats are late.
+ * Lets so many messages of each through at a time, and so many of each group, in the order they
+ * came. The others wait without a thread: the stacks of thousands take Java's collector so long
+ * that heartbeats are late. For the same reason it adds few frames to those at work.
  *
  * @param <K> whose a message is
+ * @param <G> what several of these belong to
  */
-final class Turns<K> implements Crowd {
+final class Turns<K, G> implements Crowd {
 
   /** What is done in a message's turn. */
   interface Work {
     /**
-     * Does it. The turn lasts until the answer is there.
+     * Does all of it.
      *
      * @param leave makes room for the next before that
      */
     Answer run(Runnable leave) throws NotSentException, InterruptedException;
   }
 
-  private final int ofEach;
+  private final Lines<K> ofEach;
+
+  /** A turn stands here once it is through the other. */
+  private final Lines<G> ofGroups;
+
   private final int mostWaiting;
-
-  /** Of those that have messages at work. */
-  private final Map<K, Line> lines = new HashMap<>();
-
   private int atWork;
   private int waiting;
 
-  private final class Line {
-    private final K of;
-    private final SequencedSet<Turn> waiting = new LinkedHashSet<>();
-    private int atWork;
-
-    Line(K of) {
-      this.of = of;
-    }
+  private enum Stage {
+    IN_OWN_LINE,
+    IN_LINE_OF_GROUP,
+    DUE,
+    GONE
   }
 
   private final class Turn {
-    private final Line line;
+    private final K whose;
+    private final G group;
 
     /** Completed when it is due, or has waited for too long. */
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
 
-    private volatile boolean isDue;
+    private volatile Stage stage = Stage.IN_OWN_LINE;
 
-    Turn(Line line) {
-      this.line = line;
+    Turn(K whose, G group) {
+      this.whose = whose;
+      this.group = group;
+    }
+  }
+
+  private final class Line {
+    private final SequencedSet<Turn> waiting = new LinkedHashSet<>();
+    private int through;
+
+    int size() {
+      return through + waiting.size();
+    }
+  }
+
+  /** One for each that has turns. */
+  private final class Lines<T> {
+    private final int mostThrough;
+    private final Map<T, Line> lines = new HashMap<>();
+
+    Lines(int mostThrough) {
+      this.mostThrough = mostThrough;
+    }
+
+    /** If not, it waits here. */
+    boolean letsThrough(T of, Turn turn) {
+      Line line = lines.computeIfAbsent(of, _ -> new Line());
+      if (line.through < mostThrough) {
+        line.through++;
+        return true;
+      }
+      line.waiting.add(turn);
+      return false;
+    }
+
+    /** Takes it out, and returns the one that is through in its place. */
+    Optional<Turn> successorOf(T of, Turn turn) {
+      Line line = lines.get(of);
+      if (!line.waiting.isEmpty()) {
+        return line.waiting.remove(turn)
+            ? Optional.empty()
+            : Optional.of(line.waiting.removeFirst());
+      }
+      if (--line.through == 0) {
+        lines.remove(of);
+      }
+      return Optional.empty();
     }
   }
 
   /**
    * @param ofEach how many of one are let through at a time, at least 1
+   * @param ofAGroup the same of a group
    * @param mostWaiting how many of all may wait
    */
-  Turns(int ofEach, int mostWaiting) {
-    this.ofEach = ofEach;
+  Turns(int ofEach, int ofAGroup, int mostWaiting) {
+    this.ofEach = new Lines<>(ofEach);
+    this.ofGroups = new Lines<>(ofAGroup);
     this.mostWaiting = mostWaiting;
   }
 
@@ -77,73 +126,91 @@ final class Turns<K> implements Crowd {
    * @param atMost how long to wait
    * @param otherwise the answer after that, or if as many wait as may
    */
-  Answer take(K whose, Duration atMost, Work work, Supplier<Answer> otherwise)
+  Answer take(K whose, G group, Duration atMost, Work work, Supplier<Answer> otherwise)
       throws NotSentException, InterruptedException {
-    Optional<Turn> asked = ask(whose);
-    if (asked.isEmpty()) {
-      return otherwise.get();
-    }
-    Turn turn = asked.get();
-    Runnable leave = () -> leave(turn);
-    Answer.Step inTurn = () -> turn.isDue ? work.run(leave) : otherwise.get();
-    if (turn.isDue) {
-      return Answer.andFinally(inTurn, leave);
+    Turn turn = new Turn(whose, group);
+    if (!hasToWait(turn)) {
+      return end(turn, work, otherwise);
     }
     return new Answer.Later(
         turn.waited.completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS),
-        () -> Answer.andFinally(inTurn, leave));
+        () -> end(turn, work, otherwise));
   }
 
-  private synchronized Optional<Turn> ask(K whose) {
-    Turn turn = new Turn(lines.computeIfAbsent(whose, Line::new));
-    if (turn.line.atWork < ofEach) {
-      letThrough(turn);
-    } else if (waiting < mostWaiting) {
-      turn.line.waiting.add(turn);
-      waiting++;
-    } else {
-      return Optional.empty();
+  private Answer end(Turn turn, Work work, Supplier<Answer> otherwise)
+      throws NotSentException, InterruptedException {
+    try {
+      return turn.stage == Stage.DUE ? work.run(() -> leave(turn)) : otherwise.get();
+    } finally {
+      leave(turn);
     }
-    return Optional.of(turn);
   }
 
-  private void letThrough(Turn turn) {
-    turn.isDue = true;
-    turn.line.atWork++;
+  /** Puts it in line; it has not to wait if it is due, or may not. */
+  private synchronized boolean hasToWait(Turn turn) {
+    waiting++;
+    if (ofEach.letsThrough(turn.whose, turn) && isDueInGroup(turn)) {
+      return false;
+    }
+    if (waiting > mostWaiting) {
+      leave(turn); // it is the last, so nobody is woken
+    }
+    return turn.stage != Stage.GONE;
+  }
+
+  private boolean isDueInGroup(Turn turn) {
+    turn.stage = Stage.IN_LINE_OF_GROUP;
+    if (ofGroups.letsThrough(turn.group, turn)) {
+      makeDue(turn);
+    }
+    return turn.stage == Stage.DUE;
+  }
+
+  private void makeDue(Turn turn) {
+    turn.stage = Stage.DUE;
+    waiting--;
     atWork++;
   }
 
   private void leave(Turn turn) {
-    successorOf(turn).ifPresent(next -> next.waited.complete(null));
+    if (turn.stage != Stage.GONE) {
+      for (Turn next : successorsOf(turn)) {
+        next.waited.complete(null);
+      }
+    }
   }
 
-  /** Takes it out, if it is still there, and lets another through in its place. */
-  private synchronized Optional<Turn> successorOf(Turn turn) {
-    Line line = turn.line;
-    if (!turn.isDue) {
-      waiting -= line.waiting.remove(turn) ? 1 : 0;
-      return Optional.empty();
-    }
-    turn.isDue = false;
-    line.atWork--;
-    atWork--;
-    if (line.waiting.isEmpty()) {
-      if (line.atWork == 0) {
-        lines.remove(line.of);
+  /** Takes it out, if it is still there, and returns those that are due now. */
+  private synchronized List<Turn> successorsOf(Turn turn) {
+    Stage was = turn.stage;
+    turn.stage = Stage.GONE;
+    List<Turn> due = new ArrayList<>();
+    switch (was) {
+      case GONE -> {
+        return due;
       }
-      return Optional.empty();
+      case DUE -> atWork--;
+      case IN_OWN_LINE, IN_LINE_OF_GROUP -> waiting--;
     }
-    Turn next = line.waiting.removeFirst();
-    waiting--;
-    letThrough(next);
-    return Optional.of(next);
+    if (was != Stage.IN_OWN_LINE) {
+      Optional<Turn> ofGroup = ofGroups.successorOf(turn.group, turn);
+      if (ofGroup.isPresent()) {
+        makeDue(ofGroup.get());
+        due.add(ofGroup.get());
+      }
+    }
+    Optional<Turn> ofSame = ofEach.successorOf(turn.whose, turn);
+    if (ofSame.isPresent() && isDueInGroup(ofSame.get())) {
+      due.add(ofSame.get());
+    }
+    return due;
   }
 
   /** Who has the most, at work and waiting; somebody given if nobody has any. */
   synchronized K greediest(K otherwise) {
-    return lines.values().stream()
-        .max(Comparator.comparingInt(line -> line.atWork + line.waiting.size()))
-        .map(line -> line.of)
+    return ofEach.lines.entrySet().stream()
+        .max(Comparator.comparingInt(line -> line.getValue().size()))
+        .map(Map.Entry::getKey)
         .orElse(otherwise);
   }
 

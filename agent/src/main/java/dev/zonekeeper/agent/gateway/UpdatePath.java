@@ -34,9 +34,8 @@ final class UpdatePath {
   private final GatewayCounters counters;
 
   /** A key has more places than it can take in one zone, so has a zone, and all have more yet. */
-  private final Turns<To<Writer>> ofWriters;
+  private final Turns<To<Writer>, To<Optional<NameKey>>> turns;
 
-  private final Turns<To<Optional<NameKey>>> ofKeys;
   private final Shares<NameKey> places;
 
   /** Several keys together can take all places, and keep them for as long as their zones stand. */
@@ -71,11 +70,10 @@ final class UpdatePath {
     int most = settings.updatesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
-    this.ofWriters = new Turns<>(most, waiting);
-    this.ofKeys = new Turns<>(settings.updatesOfAKey(), waiting);
+    this.turns = new Turns<>(most, settings.updatesOfAKey(), waiting);
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
     this.inAnyCase = new Allowances<>(most / 6);
-    this.crowd = Crowd.inTwoSteps(ofWriters, Crowd.inTwoSteps(ofKeys, inAnyCase.beside(places)));
+    this.crowd = Crowd.inTwoSteps(turns, inAnyCase.beside(places));
     counters.watch(crowd, GatewayCounters.Kind.UPDATE);
   }
 
@@ -120,7 +118,7 @@ final class UpdatePath {
               return OUTDATED;
             }
             Turns.Work forward = _ -> relay.forward(request.message(), writer, leader);
-            return inTurn(new To<>(view.member(), writer), hold, forward);
+            return inTurn(new To<>(view.member(), writer), hold.get(), forward);
           }
 
           @Override
@@ -145,7 +143,7 @@ final class UpdatePath {
             return OUTDATED;
           }
         };
-    return inTurn(new To<>(THIS_MEMBER, new Writer(update)), settings::namedTimeout, confirm);
+    return inTurn(new To<>(THIS_MEMBER, new Writer(update)), settings.namedTimeout(), confirm);
   }
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)
@@ -158,7 +156,7 @@ final class UpdatePath {
     }
     return inTurn(
         new To<>(THIS_MEMBER, writer),
-        settings::namedTimeout,
+        settings.namedTimeout(),
         leave -> commit(request, writer, view, watch, judged, leave));
   }
 
@@ -168,24 +166,10 @@ final class UpdatePath {
    *
    * @param patience how long it may wait from now
    */
-  private Answer inTurn(To<Writer> way, Supplier<Duration> patience, Turns.Work work)
+  private Answer inTurn(To<Writer> way, Duration patience, Turns.Work work)
       throws NotSentException, InterruptedException {
     var ofKey = new To<>(way.leader(), way.whose().key());
-    Supplier<Answer> otherwise = () -> tooMany(way);
-    return ofWriters.take(
-        way,
-        patience.get(),
-        leaveWriter ->
-            ofKeys.take(
-                ofKey,
-                patience.get(),
-                leaveKey ->
-                    work.run(() -> {
-                      leaveKey.run();
-                      leaveWriter.run();
-                    }),
-                otherwise),
-        otherwise);
+    return turns.take(way, ofKey, patience, work, () -> tooMany(way));
   }
 
   private Answer commit(
@@ -231,7 +215,7 @@ final class UpdatePath {
   private Answer tooMany(To<Writer> way) {
     counters
         .limits()
-        .reached(AtLimit.Limit.UPDATES, () -> "zone " + ofWriters.greediest(way).whose().zone());
+        .reached(AtLimit.Limit.UPDATES, () -> "zone " + turns.greediest(way).whose().zone());
     return Answer.notTaken(Admission.TOO_MANY);
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.zonekeeper.agent.gateway.Answer.Later;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,7 +15,8 @@ class TurnsTest {
   private static final Answer DONE = new Answer.Sent();
   private static final Answer TURNED_AWAY = Answer.notTaken("too many");
 
-  private final Turns<String> turns = new Turns<>(1, 2);
+  /** Those with the same first letter are a group. */
+  private final Turns<String, Character> turns = new Turns<>(1, 2, 2);
 
   @Test
   void thoseThatWaitComeInTheirOrderAndHoldUpNobodyElse() throws Exception {
@@ -34,6 +34,43 @@ class TurnsTest {
     assertThat(second.next().take()).isSameAs(DONE);
     assertThat(third.event()).isDone();
     assertThat(third.next().take()).isSameAs(DONE);
+    assertNobodyIsLeft();
+  }
+
+  @Test
+  void aGroupHasOnlySoManyAtWorkAndWhoWaitsThereComesFirst() throws Exception {
+    Later first = beginWork("a1");
+    Later second = beginWork("a2");
+    Later ofThird = (Later) take("a3", LONG, _ -> DONE);
+    Later ofFirst = (Later) take("a1", LONG, _ -> DONE);
+
+    assertThat(take("b", LONG, _ -> DONE)).isSameAs(DONE);
+    first.next().take();
+    assertThat(ofThird.event()).isDone();
+    assertThat(ofFirst.event()).isNotDone();
+    assertThat(turns.inFlight()).isEqualTo(2);
+
+    assertThat(ofThird.next().take()).isSameAs(DONE);
+    assertThat(ofFirst.event()).isDone();
+    assertThat(ofFirst.next().take()).isSameAs(DONE);
+    second.next().take();
+    assertNobodyIsLeft();
+  }
+
+  @Test
+  void whoGivesUpInTheLineOfItsGroupLetsTheNextOfItsOwnStandThere() throws Exception {
+    Later first = beginWork("a1");
+    Later second = beginWork("a2");
+    Later impatient = (Later) take("a3", Duration.ZERO, _ -> DONE);
+    Later patient = (Later) take("a3", LONG, _ -> DONE);
+
+    assertThat(take("a4", LONG, _ -> DONE)).isSameAs(TURNED_AWAY);
+    assertThat(impatient.next().take()).isSameAs(TURNED_AWAY);
+    assertThat(patient.event()).isNotDone();
+
+    first.next().take();
+    assertThat(patient.next().take()).isSameAs(DONE);
+    second.next().take();
     assertNobodyIsLeft();
   }
 
@@ -92,12 +129,16 @@ class TurnsTest {
 
   /** It lasts until its next step is taken. */
   private Later beginWork() throws NotSentException, InterruptedException {
-    return (Later) take("a", LONG, _ -> new Later(new CompletableFuture<>(), () -> DONE));
+    return beginWork("a");
+  }
+
+  private Later beginWork(String whose) throws NotSentException, InterruptedException {
+    return (Later) take(whose, LONG, _ -> take(whose, LONG, _ -> DONE));
   }
 
   private Answer take(String whose, Duration atMost, Turns.Work work)
       throws NotSentException, InterruptedException {
-    return turns.take(whose, atMost, work, () -> TURNED_AWAY);
+    return turns.take(whose, whose.charAt(0), atMost, work, () -> TURNED_AWAY);
   }
 
   private void assertNobodyIsLeft() {
