@@ -2,6 +2,7 @@ package dev.zonekeeper.dns.net;
 
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
+import static java.util.function.Predicate.not;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * The TCP connections of a port, and which goes when there is no room for more, or no memory: one
@@ -24,6 +27,9 @@ final class Connections<T extends Connections.Held> {
 
     /** Whether nothing that has come in whole waits for an answer, and no answer to be read. */
     boolean isIdle();
+
+    /** Whether the handler has {@linkplain Exchange#note noted} who the client is. */
+    boolean isKnown();
 
     /** When a message or an answer last passed, by {@link System#nanoTime}. */
     long lastActive();
@@ -54,21 +60,40 @@ final class Connections<T extends Connections.Held> {
 
   /** A copy. */
   synchronized List<T> all() {
-    return networks.values().stream().flatMap(Set::stream).toList();
+    return held().toList();
   }
 
   /**
    * Whose place a newcomer takes: of those that are idle, if there are any, the one that has been
-   * silent for longest. Nobody is displaced for a network that would then hold as many. That answer
-   * costs little, for all others wait to be accepted meanwhile.
+   * silent for longest. Nobody is displaced for a network that would then hold as many, but an idle
+   * one for a network that holds none. Known ones neither count nor go while there are others.
    *
    * @return empty: nobody's, it has to go itself
    */
   synchronized Optional<T> displacedBy(Network newcomer) {
-    int own = networks.getOrDefault(newcomer, Set.of()).size();
+    Predicate<T> counts = held().allMatch(Held::isKnown) ? _ -> true : not(Held::isKnown);
+    ToIntFunction<Set<T>> count = own -> count(own, counts);
+    int own = count.applyAsInt(networks.getOrDefault(newcomer, Set.of()));
+    Set<T> largest = largest(count, own + 1);
+    Stream<T> candidates =
+        largest.isEmpty() && own == 0 ? held().filter(Held::isIdle) : largest.stream();
     long now = System.nanoTime();
-    return largest(Set::size, own + 1).stream()
+    return candidates
+        .filter(counts)
         .max(comparing(Held::isIdle).thenComparingLong(one -> now - one.lastActive()));
+  }
+
+  /** Without a stream: all others wait to be accepted meanwhile. */
+  private int count(Set<T> some, Predicate<T> counts) {
+    int count = 0;
+    for (T one : some) {
+      count += counts.test(one) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private Stream<T> held() {
+    return networks.values().stream().flatMap(Set::stream);
   }
 
   /** Of the network that holds the most bytes, the one with the most; empty: nobody holds any. */

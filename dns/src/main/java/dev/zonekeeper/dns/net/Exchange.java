@@ -80,7 +80,10 @@ public interface Exchange {
     return null;
   }
 
-  /** Notes something for this TCP connection, such as who the client has proved to be. */
+  /**
+   * Notes for this TCP connection who the client has proved to be. When the port is full,
+   * connections without a note go first.
+   */
   default void note(Object note) {
     throw new UnsupportedOperationException("UDP has no connection to note something for");
   }

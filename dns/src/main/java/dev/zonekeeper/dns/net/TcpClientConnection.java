@@ -100,6 +100,11 @@ final class TcpClientConnection implements Connections.Held {
         && (writer.idle() || since(writer.writingSince(), System.nanoTime()) > PATIENCE.toNanos());
   }
 
+  @Override
+  public boolean isKnown() {
+    return note != null;
+  }
+
   /** Of answers. */
   int unreadBytes() {
     return writer.unreadBytes();

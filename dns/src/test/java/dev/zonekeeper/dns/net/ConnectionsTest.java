@@ -8,8 +8,13 @@ import org.junit.jupiter.api.Test;
 
 /** Who opens connections without end takes places from itself alone. */
 class ConnectionsTest {
-  private record Connection(InetAddress from, boolean isIdle, int unreadBytes, long lastActive)
+  private record Connection(
+      InetAddress from, boolean isIdle, int unreadBytes, long lastActive, boolean isKnown)
       implements Connections.Held {
+    Connection(InetAddress from, boolean isIdle, int unreadBytes, long lastActive) {
+      this(from, isIdle, unreadBytes, lastActive, false);
+    }
+
     @Override
     public Network network() {
       return Network.of(from);
@@ -18,6 +23,10 @@ class ConnectionsTest {
 
   private static Connection silent(String from, long since) {
     return new Connection(InetAddress.ofLiteral(from), true, 0, System.nanoTime() - since);
+  }
+
+  private static Connection known(String from, long since) {
+    return new Connection(InetAddress.ofLiteral(from), true, 0, System.nanoTime() - since, true);
   }
 
   private static Connection busy(String from) {
@@ -72,6 +81,27 @@ class ConnectionsTest {
                 silent("192.0.2.1", 2),
                 silent("192.0.2.2", 3)))
         .isNull();
+  }
+
+  @Test
+  void whoHoldsNoneGetsThePlaceOfAnIdleOneAlsoIfEachHoldsOne() {
+    Connection longest = silent("192.0.2.2", 500_000_000);
+
+    assertThat(goneFor("192.0.2.9", silent("192.0.2.1", 1), longest, busy("192.0.2.3")))
+        .isEqualTo(longest);
+    assertThat(goneFor("192.0.2.9", busy("192.0.2.1"), busy("192.0.2.2"))).isNull();
+  }
+
+  @Test
+  void knownOnesStayWhileThereAreOthers() {
+    Connection longest = known("192.0.2.1", 900_000_000);
+    Connection second = known("192.0.2.1", 1);
+    Connection stranger = silent("192.0.2.2", 1);
+
+    assertThat(goneFor("192.0.2.9", longest, second, stranger)).isEqualTo(stranger);
+    assertThat(goneFor("192.0.2.1", longest, second, stranger)).isEqualTo(stranger);
+    assertThat(goneFor("192.0.2.2", longest, second, stranger)).isNull();
+    assertThat(goneFor("192.0.2.9", longest, second)).isEqualTo(longest);
   }
 
   @Test
