@@ -309,6 +309,20 @@ class GatewayCrowdTest {
     assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
   }
 
+  @Test
+  void fewUpdatesWithThousandsOfDeepNamesAreReadAtOnceThoughTheyHaveAKey() throws Exception {
+    Member leader = answeringOnlyNumberZero(AT_NAMED);
+    Client client = scene.tcp(leader);
+    Name deep = Name.fromString("a.".repeat(35), Wire.ZONE);
+    for (int id = 1; id <= 3; id++) {
+      client.send(large(id, deep, 3_000));
+    }
+
+    assertThat(Wire.rcode(client.receive())).isEqualTo(Rcode.SERVFAIL);
+    await().until(() -> leader.named.working() == 2);
+    assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
+  }
+
   /** All 37,500 of the key. */
   private void takeRoomForNames(Member at, Member leader) throws IOException {
     Client client = scene.tcp(at);
@@ -319,10 +333,14 @@ class GatewayCrowdTest {
   }
 
   private static byte[] large(int id, int prerequisites) {
+    return large(id, Wire.ZONE, prerequisites);
+  }
+
+  private static byte[] large(int id, Name about, int prerequisites) {
     Update update = new Update(Wire.ZONE);
     update.getHeader().setID(id);
     for (int i = 0; i < prerequisites; i++) {
-      update.absent(Wire.ZONE, Type.TXT);
+      update.absent(about, Type.TXT);
     }
     return Scene.signed(Wire.withEdns(update, 1232));
   }
