@@ -64,12 +64,7 @@ public final class CommitDesk implements Commits {
         throw new NotCommittedException("a zone was made meanwhile");
       }
       ZoneCommitter catalog = zones.get(ZoneSpec.CATALOG);
-      if (catalog == null) {
-        return System.nanoTime();
-      }
-      try (Applying question = catalog.intake().applying(Set.of())) {
-        return question.settle();
-      }
+      return catalog == null ? System.nanoTime() : catalog.intake().confirmTerm();
     }
   }
 

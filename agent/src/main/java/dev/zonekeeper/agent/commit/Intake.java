@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.xbill.DNS.Name;
 
 /**
@@ -98,6 +99,23 @@ final class Intake {
   /** See {@link Commits#applying}; for the cluster's own updates, too. */
   Commits.Applying applying(Collection<Name> names)
       throws NotCommittedException, InterruptedException {
+    return take(names, updates::take);
+  }
+
+  /**
+   * Blocks until the members have confirmed that this one still leads. The zone stays settled,
+   * however many ask.
+   *
+   * @return as {@link Commits.Applying#settle}
+   */
+  long confirmTerm() throws NotCommittedException, InterruptedException {
+    try (Commits.Applying question = take(Set.of(), updates::takeQuestion)) {
+      return question.settle();
+    }
+  }
+
+  private Commits.Applying take(Collection<Name> names, Supplier<UpdatesUnderWay.One> one)
+      throws NotCommittedException, InterruptedException {
     long deadline = deadline();
     while (true) {
       reader.raise(deadline);
@@ -112,7 +130,7 @@ final class Intake {
         term.failIfOver();
         if (reader.isRaised()) {
           touched.add(names);
-          return new Handle(updates.take(), names, term.ended());
+          return new Handle(one.get(), names, term.ended());
         }
       } finally {
         lock.unlock();

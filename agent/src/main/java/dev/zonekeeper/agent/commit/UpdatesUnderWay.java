@@ -15,11 +15,12 @@ final class UpdatesUnderWay {
   /** An update from when it is taken until it is known what its client is to be told. */
   final class One {
     private final long number;
-    private boolean isAtNamed = true;
+    private boolean isAtNamed;
     private boolean isAnswered;
 
-    private One(long number) {
+    private One(long number, boolean isAtNamed) {
       this.number = number;
+      this.isAtNamed = isAtNamed;
     }
 
     /** How many had been taken with it, at least 1: see {@link dev.zonekeeper.core.ZoneCommit}. */
@@ -48,10 +49,15 @@ final class UpdatesUnderWay {
 
   /** One more goes to named. */
   One take() {
-    taken++;
     atNamed++;
     unanswered++;
-    return new One(taken);
+    return new One(++taken, true);
+  }
+
+  /** One more that only asks whether this member still leads: it leaves nothing to be read. */
+  One takeQuestion() {
+    unanswered++;
+    return new One(++taken, false);
   }
 
   /** How many have been taken so far. */
@@ -75,7 +81,7 @@ final class UpdatesUnderWay {
 
   /** How many may have changed the zone since it was read last. */
   long notRead() {
-    return taken - Math.max(appliedRead, 0);
+    return atNamed + applied - Math.max(appliedRead, 0);
   }
 
   /** Whether what was read last holds all of them. */

@@ -525,6 +525,27 @@ final class CommitDeskTest {
     assertThatThrownBy(settling::get).hasCauseInstanceOf(NotCommittedException.class);
   }
 
+  /** Anybody can send them, and each change of zones or rights waits until the catalog is held. */
+  @Test
+  void updates_for_zones_that_are_not_there_do_not_unsettle_the_catalog() throws Exception {
+    zone.counts.set(false);
+    member = CommitDeskTest::confirmed;
+    desk.zones(List.of(spec(ZoneSpec.CATALOG, 0)), Set.of(), Set.of());
+    desk.waitFor(Set.of(OTHER), 2);
+    desk.open(EPOCH);
+    desk.awaitHeld(ZoneSpec.CATALOG, SYNC_TIMEOUT);
+    var answers = new CompletableFuture<Void>();
+    zone.onRead = _ -> answers.join();
+
+    var settling = new FutureTask<>(desk.applying(ZONE, Set.of(WWW))::settle);
+    Thread client = Thread.startVirtualThread(settling);
+    await().until(() -> client.getState() == Thread.State.TIMED_WAITING);
+
+    desk.awaitHeld(ZoneSpec.CATALOG, Duration.ZERO);
+    answers.complete(null);
+    settling.get();
+  }
+
   @Test
   void an_update_of_an_earlier_term_is_not_answered_in_a_later_one() throws Exception {
     member = CommitDeskTest::confirmed;
