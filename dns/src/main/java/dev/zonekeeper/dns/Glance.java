@@ -63,6 +63,8 @@ final class Glance {
 
   private boolean records(byte[] message, int opcode, boolean response) {
     rcode = Wire.rcode(message);
+    // Only here pointers are followed, which can be costly.
+    boolean isUpdate = opcode == Opcode.UPDATE && !response;
     RecordCursor cursor = new RecordCursor(message);
     while (cursor.next()) {
       boolean wellPlaced =
@@ -78,8 +80,7 @@ final class Glance {
                 response || !NamesInData.hasCompressedAlgorithm(message, cursor);
             default -> true;
           };
-      boolean isOdd =
-          opcode == Opcode.UPDATE && (isExcessive(cursor) || !hasReadableNames(message, cursor));
+      boolean isOdd = isUpdate && (isExcessive(cursor) || !hasReadableNames(message, cursor));
       if (!wellPlaced || isOdd) {
         return false;
       }

@@ -89,6 +89,16 @@ class NamesInDataTest {
     assertThat(PointerChains.areCostly(adding(Type.PTR, "c111", 4_000))).as("a loop").isTrue();
   }
 
+  /** Anybody can send a gateway hundreds at once, and only requests wait for a place. */
+  @Test
+  void pointers_in_a_response_are_not_followed() {
+    byte[] message = adding(Type.PTR, "c111", 4_000);
+    assertThat(Peek.of(message)).isInstanceOf(Peek.Malformed.class);
+
+    message[2] |= (byte) 0x80;
+    assertThat(Peek.of(message)).isInstanceOf(Peek.Readable.class);
+  }
+
   @Test
   void the_servers_of_a_hip_record_have_few_labels() {
     String servers = "010200010101" + "016100".repeat(32);
