@@ -64,7 +64,7 @@ final class NamesInData {
     int steps = 0;
     int at = record.dataAt() + names.offset;
     for (int left = names.count; left > 0 && at >= 0 && at < record.end(); left--) {
-      steps += PointerChains.steps(message, at);
+      steps += ReadingEffort.ofName(message, at);
       at = Wire.skipName(message, at);
     }
     return steps;

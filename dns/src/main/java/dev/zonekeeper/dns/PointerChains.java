@@ -9,38 +9,7 @@ public final class PointerChains {
   /** Pointers have 14 bits, and the name that one leads to has 255 octets at most. */
   private static final int REACH = 0x4000 + 255;
 
-  /** Twenty for each of as many names as a message can have; it could be twelve times as many. */
-  private static final int MANY_STEPS = 100_000;
-
   private PointerChains() {}
-
-  /**
-   * Whether more than 100,000 labels and pointers have to be followed to read the names of its
-   * records. No more are followed to find that out.
-   *
-   * @param message at least a header
-   */
-  public static boolean areCostly(byte[] message) {
-    int steps = 0;
-    RecordCursor record = new RecordCursor(message);
-    while (steps <= MANY_STEPS && record.next()) {
-      steps += steps(message, record.start()) + NamesInData.steps(message, record);
-    }
-    return steps > MANY_STEPS;
-  }
-
-  /** Those of the name at that place, as far as it is one. */
-  static int steps(byte[] message, int at) {
-    int steps = 0;
-    for (int here = at; here + 1 < message.length && steps < Wire.MAX_NAME; steps++) {
-      int length = Wire.u8(message, here);
-      if (length == 0) {
-        break;
-      }
-      here = length >= 0xC0 ? Wire.u16(message, here) & 0x3FFF : here + 1 + length;
-    }
-    return steps;
-  }
 
   /**
    * Whether a name, wherever it began, would take more than 127 jumps within the reach of pointers.

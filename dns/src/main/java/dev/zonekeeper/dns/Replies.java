@@ -112,9 +112,11 @@ public final class Replies {
     return answer(request, Rcode.NOTAUTH, 0, new byte[0]);
   }
 
-  /** Whether a request is from somebody who has one of our keys. */
-  public boolean isFromClient(Request request) {
-    return request.authentication(keys.get(), clock) instanceof Authentication.Genuine;
+  /** The name of the key of ours with which a request is signed, if it is. */
+  public Optional<Name> signerOf(Request request) {
+    return request.authentication(keys.get(), clock) instanceof Authentication.Genuine genuine
+        ? Optional.of(genuine.key().name())
+        : Optional.empty();
   }
 
   /**

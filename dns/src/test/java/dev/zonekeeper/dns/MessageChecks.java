@@ -72,6 +72,7 @@ final class MessageChecks {
     checks.aliasesAreThoseThatDnsjavaSees();
     checks.strangersAreTurnedAwayCheaply();
     checks.answersAreWellFormed();
+    assertThat(ReadingEffort.of(bytes, Integer.MAX_VALUE)).isNotNegative();
     if (checks.peek instanceof Peek.Readable readable) {
       SignedChecks.check(unsigned(bytes), readable);
     }

@@ -84,12 +84,21 @@ class NamesInDataTest {
   }
 
   @Test
-  void thousands_of_names_are_costly_only_if_they_are_deep() {
-    assertThat(PointerChains.areCostly(adding(Type.PTR, POINTER, 4_000))).isFalse();
-    assertThat(PointerChains.areCostly(adding(Type.PTR, "c111", 4_000))).as("a loop").isTrue();
+  void each_label_and_pointer_of_a_name_is_a_step_to_read() {
+    byte[] flat = adding(Type.PTR, POINTER, 4_000);
+    byte[] loops = adding(Type.PTR, "c111", 4_000);
+
+    assertThat(ReadingEffort.of(flat, Integer.MAX_VALUE))
+        .isEqualTo(flat.length / 4 + 4_000 * (10 + 5 + 5));
+    assertThat(ReadingEffort.of(loops, Integer.MAX_VALUE)).isGreaterThan(1_000_000);
   }
 
-  /** Anybody can send a gateway hundreds at once, and only requests wait for a place. */
+  @Test
+  void steps_are_not_counted_far_beyond_those_of_interest() {
+    assertThat(ReadingEffort.of(adding(Type.PTR, "c111", 100), 1_000)).isBetween(1_001, 1_600);
+  }
+
+  /** Anybody can send a gateway hundreds at once, and only requests are counted. */
   @Test
   void pointers_in_a_response_are_not_followed() {
     byte[] message = adding(Type.PTR, "c111", 4_000);
@@ -97,6 +106,7 @@ class NamesInDataTest {
 
     message[2] |= (byte) 0x80;
     assertThat(Peek.of(message)).isInstanceOf(Peek.Readable.class);
+    assertThat(ReadingEffort.of(message, 1)).isZero();
   }
 
   @Test

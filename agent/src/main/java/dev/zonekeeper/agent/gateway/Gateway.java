@@ -101,7 +101,7 @@ public final class Gateway {
   private final LongSupplier nanoTime;
   private final FailureLog failures;
   private final WaitingRoom waitingRoom;
-  private final CostlyUpdates costly;
+  private final ReadingBudgets budgets;
 
   /**
    * @param forUpdates the way through this member's named, on connections that no crowd of queries
@@ -148,7 +148,7 @@ public final class Gateway {
     this.hasJustWoken = hasJustWoken;
     this.counters = counters;
     this.waitingRoom = new WaitingRoom(counters.limits());
-    this.costly = new CostlyUpdates(replies);
+    this.budgets = new ReadingBudgets(replies, counters.limits(), nanoTime);
     this.nanoTime = nanoTime;
     this.failures = new FailureLog(LOG::info, nanoTime);
   }
@@ -179,26 +179,11 @@ public final class Gateway {
 
   private void handle(byte[] message, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
-    if (!costly.include(message)) {
-      read(message, exchange, origin);
-    } else if (costly.enter()) {
-      try {
-        read(message, exchange, origin);
-      } finally {
-        costly.leave();
-      }
-    } else {
-      counters
-          .limits()
-          .reached(
-              AtLimit.Limit.OCTETS,
-              () -> "address " + exchange.client().address().getHostAddress());
+    Request request = new Request(message);
+    if (!budgets.admits(request)) {
       exchange.answer(DnsHeader.servfail(message));
+      return;
     }
-  }
-
-  private void read(byte[] message, Exchange exchange, Origin origin)
-      throws IOException, InterruptedException {
     switch (Peek.of(message)) {
       case Peek.Unreadable() -> counters.message(Kind.UNREADABLE);
       case Peek.Malformed malformed when malformed.response() -> counters.message(Kind.RESPONSE);
@@ -209,7 +194,7 @@ public final class Gateway {
           malformed(message, exchange, "the message does not parse, or has a TTL above 2147483647");
       case Peek.Readable _ when PointerChains.areTooLong(message) ->
           malformed(message, exchange, "more than 127 compression pointers lead to each other");
-      case Peek.Readable readable -> handle(message, readable, exchange, origin);
+      case Peek.Readable readable -> handle(request, readable, exchange, origin);
     }
   }
 
@@ -218,14 +203,15 @@ public final class Gateway {
     refuse(message, exchange, Rcode.FORMERR, ExtendedError.OTHER, why);
   }
 
-  private void handle(byte[] message, Peek.Readable readable, Exchange exchange, Origin origin)
+  private void handle(Request request, Peek.Readable readable, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
+    byte[] message = request.message();
     switch (readable.opcode()) {
       case Opcode.UPDATE -> {
         counters.message(Kind.UPDATE);
-        update(message, readable, exchange, origin);
+        update(request, readable, exchange, origin);
       }
-      case Opcode.QUERY -> query(message, readable, exchange, origin);
+      case Opcode.QUERY -> query(request, readable, exchange, origin);
       case Opcode.NOTIFY -> {
         counters.message(Kind.OTHER);
         refuse(
@@ -239,8 +225,9 @@ public final class Gateway {
     }
   }
 
-  private void update(byte[] message, Peek.Readable update, Exchange exchange, Origin origin)
+  private void update(Request request, Peek.Readable update, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
+    byte[] message = request.message();
     if (update.name().equals(ZoneSpec.CATALOG)) {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, CATALOG_IS_OURS);
       return;
@@ -293,8 +280,7 @@ public final class Gateway {
       return;
     }
     long arrived = nanoTime.getAsLong();
-    Request request = new Request(message);
-    var seat = waitingRoom.seat(message, () -> keyOf(request, update));
+    var seat = waitingRoom.seat(message, () -> replies.signerOf(request));
     Answer answer;
     try (var ending = new Ending(made -> took(made, arrived), seat::close)) {
       seat.takeForUpdate(exchange.client().address());
@@ -310,11 +296,6 @@ public final class Gateway {
     if (!(answer instanceof Answer.Sent)) {
       counters.updateTook(nanoTime.getAsLong() - arrived);
     }
-  }
-
-  /** The key of ours that has signed a message. */
-  private Optional<Name> keyOf(Request request, Peek.Readable readable) {
-    return readable.tsigKey().filter(name -> replies.isFromClient(request));
   }
 
   /** Who has signed with a key, if with any, in words. */
@@ -373,7 +354,7 @@ public final class Gateway {
       if (isSigned) {
         oldVersions.changed(update.name(), request.message());
       }
-    } else if (keyOf(request, update).isPresent()) {
+    } else if (replies.signerOf(request).isPresent()) {
       first.answered(answer, NONE);
     } else {
       first.told(answer);
@@ -403,8 +384,9 @@ public final class Gateway {
         : Optional.empty();
   }
 
-  private void query(byte[] message, Peek.Readable query, Exchange exchange, Origin origin)
+  private void query(Request request, Peek.Readable query, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
+    byte[] message = request.message();
     boolean transfer = query.type() == Type.AXFR || query.type() == Type.IXFR;
     counters.message(transfer ? Kind.TRANSFER : Kind.QUERY);
     if (query.type() == Type.AXFR && !exchange.tcp()) {
@@ -412,15 +394,14 @@ public final class Gateway {
           message, exchange, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP (RFC 5936 4.2)");
       return;
     }
-    Request request = new Request(message);
     Answer answer;
-    try (var seat = waitingRoom.seat(message, () -> keyOf(request, query))) {
+    try (var seat = waitingRoom.seat(message, () -> replies.signerOf(request))) {
       if (origin == Origin.MEMBER) {
         seat.takeOctets();
       } else {
         seat.takeForQuery(exchange.client().address());
       }
-      Optional<Name> key = keyOf(request, query);
+      Optional<Name> key = replies.signerOf(request);
       answer =
           transfer
               ? transfers.take(message, query, key, exchange, origin)

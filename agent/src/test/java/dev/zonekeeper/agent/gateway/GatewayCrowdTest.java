@@ -295,31 +295,19 @@ class GatewayCrowdTest {
   }
 
   @Test
-  void fewLongUpdatesWithoutAKeyAreReadAtOnceAndThoseWithOneDoNotWaitForThem() throws Exception {
+  void updatesThatTakeLongToReadAreTurnedAwayAtLastButNotSmallOnesNorThoseOfOthers()
+      throws Exception {
     Member leader = answeringOnlyNumberZero(AT_NAMED);
     Client stranger = scene.tcp(leader);
-    for (int id = 1; id <= 3; id++) {
-      byte[] forged = large(id, 100);
-      forged[forged.length - 10] ^= 1; // in its MAC
-      stranger.send(forged);
-    }
+    byte[] forged = large(1, Name.fromString("a.".repeat(120), Wire.ZONE), 5_000);
+    forged[forged.length - 10] ^= 1; // in its MAC
 
-    assertThat(Wire.rcode(stranger.receive())).isEqualTo(Rcode.SERVFAIL);
-    await().until(() -> leader.named.working() == 2);
-    assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
-  }
+    assertThat(Wire.rcode(stranger.ask(forged))).isEqualTo(Rcode.REFUSED);
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> Wire.rcode(stranger.ask(forged)) == Rcode.SERVFAIL);
 
-  @Test
-  void fewUpdatesWithThousandsOfDeepNamesAreReadAtOnceThoughTheyHaveAKey() throws Exception {
-    Member leader = answeringOnlyNumberZero(AT_NAMED);
-    Client client = scene.tcp(leader);
-    Name deep = Name.fromString("a.".repeat(35), Wire.ZONE);
-    for (int id = 1; id <= 3; id++) {
-      client.send(large(id, deep, 3_000));
-    }
-
-    assertThat(Wire.rcode(client.receive())).isEqualTo(Rcode.SERVFAIL);
-    await().until(() -> leader.named.working() == 2);
+    assertThat(Wire.rcode(stranger.ask(Wire.update(0).toWire()))).isEqualTo(Rcode.NOERROR);
     assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
   }
 

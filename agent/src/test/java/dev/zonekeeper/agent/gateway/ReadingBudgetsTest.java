@@ -1,0 +1,78 @@
+package dev.zonekeeper.agent.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.zonekeeper.dns.KeyRing;
+import dev.zonekeeper.dns.ReadingEffort;
+import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.Request;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Update;
+
+class ReadingBudgetsTest {
+  private static final Name DEEP = Name.fromConstantString("a.".repeat(100) + Wire.ZONE);
+
+  private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 1); // it overflows
+  private final ReadingBudgets budgets =
+      new ReadingBudgets(
+          new Replies(KeyRing.of(List.of(Scene.KEY, Scene.OTHER_KEY))),
+          new AtLimit(new SimpleMeterRegistry(), now::get),
+          now::get);
+
+  private final byte[] ofKey = Scene.signed(deleting(DEEP, 50));
+  private final byte[] ofStranger = deleting(DEEP, 50).toWire();
+
+  @Test
+  void aKeyHasFourMillionStepsASecondAndSavesNoMoreThanThat() {
+    assertThat(stepsAdmitted(ofKey)).isBetween(4_000_000L, 4_010_000L);
+
+    now.addAndGet(Duration.ofMillis(500).toNanos());
+    assertThat(stepsAdmitted(ofKey)).isBetween(1_990_000L, 2_010_000L);
+
+    now.addAndGet(Duration.ofHours(1).toNanos());
+    assertThat(stepsAdmitted(ofKey)).isBetween(4_000_000L, 4_010_000L);
+  }
+
+  @Test
+  void allWithoutAKeyHaveOneMillionAlsoUnderTheNameOfOne() {
+    byte[] forged = ofKey.clone();
+    forged[forged.length - 10] ^= 1; // in its MAC
+
+    assertThat(stepsAdmitted(forged)).isBetween(1_000_000L, 1_010_000L);
+    assertThat(stepsAdmitted(ofStranger)).isZero();
+    assertThat(stepsAdmitted(ofKey)).isGreaterThan(4_000_000);
+  }
+
+  @Test
+  void whoHasSpentAllKeepsOutNeitherOthersNorItsOwnSmallUpdates() {
+    stepsAdmitted(ofKey);
+
+    assertThat(admits(Scene.signed(deleting(DEEP, 50), Scene.OTHER_KEY))).isTrue();
+    assertThat(admits(ofStranger)).isTrue();
+    assertThat(admits(Scene.signed(deleting(Wire.ZONE, 12)))).isTrue();
+    assertThat(admits(ofKey)).isFalse();
+  }
+
+  private long stepsAdmitted(byte[] update) {
+    long admitted = Stream.generate(() -> update).limit(10_000).takeWhile(this::admits).count();
+    return admitted * ReadingEffort.of(update, Integer.MAX_VALUE);
+  }
+
+  private boolean admits(byte[] update) {
+    return budgets.admits(new Request(update));
+  }
+
+  private static Update deleting(Name name, int times) {
+    Update update = new Update(Wire.ZONE);
+    for (int i = 0; i < times; i++) {
+      update.delete(name);
+    }
+    return update;
+  }
+}

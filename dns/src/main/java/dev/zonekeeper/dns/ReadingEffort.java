@@ -1,0 +1,48 @@
+package dev.zonekeeper.dns;
+
+import org.xbill.DNS.Opcode;
+
+/**
+ * What it takes to read an update, in steps: one for each label and each compression pointer (RFC
+ * 1035 section 4.1.4) that its names lead to, ten for a record, one for four octets. A usual update
+ * has a hundred, one of 64 KiB can have millions.
+ */
+public final class ReadingEffort {
+  private static final int OF_A_RECORD = 10;
+  private static final int OCTETS_A_STEP = 4;
+
+  private ReadingEffort() {}
+
+  /**
+   * Counts them; 0 for all but a request with the opcode UPDATE, whose names alone are followed.
+   *
+   * @param message any octets
+   * @param ofInterest counting ends soon after that many
+   */
+  public static int of(byte[] message, int ofInterest) {
+    if (message.length < Wire.HEADER
+        || Wire.opcode(message) != Opcode.UPDATE
+        || Wire.isResponse(message)) {
+      return 0;
+    }
+    int steps = message.length / OCTETS_A_STEP;
+    RecordCursor record = new RecordCursor(message);
+    while (steps <= ofInterest && record.next()) {
+      steps += OF_A_RECORD + ofName(message, record.start()) + NamesInData.steps(message, record);
+    }
+    return steps;
+  }
+
+  /** Those of the name at that place, as far as it is one. */
+  static int ofName(byte[] message, int at) {
+    int steps = 0;
+    for (int here = at; here + 1 < message.length && steps < Wire.MAX_NAME; steps++) {
+      int length = Wire.u8(message, here);
+      if (length == 0) {
+        break;
+      }
+      here = length >= 0xC0 ? Wire.u16(message, here) & 0x3FFF : here + 1 + length;
+    }
+    return steps;
+  }
+}
