@@ -31,6 +31,11 @@ final class TcpClientConnection implements Connections.Held {
   /** So much of a message comes in whatever others hold: most updates and queries are no longer. */
   private static final int UNRESERVED = 512;
 
+  /** So much is read before others come first; a short message counts as {@link #LEAST_OCTETS}. */
+  private static final int OCTETS_IN_A_ROW = 16 << 10;
+
+  private static final int LEAST_OCTETS = 128;
+
   /** Who ended the connection. What the client has not read in time counts as its own end of it. */
   private enum EndedBy {
     CLIENT,
@@ -50,6 +55,7 @@ final class TcpClientConnection implements Connections.Held {
   private volatile long readingSince;
   private volatile Object note;
   private volatile boolean leavesNothing;
+  private int inThisRow;
 
   TcpClientConnection(Socket socket, DnsServer server, ServerLimits limits) throws IOException {
     this.socket = socket;
@@ -198,7 +204,23 @@ final class TcpClientConnection implements Connections.Held {
       slots.acquire();
       server.handle(message, exchange, this::handled);
     }
+    inThisRow += Math.max(length, LEAST_OCTETS);
+    if (inThisRow >= OCTETS_IN_A_ROW) {
+      inThisRow = 0;
+      giveWay();
+    }
     return true;
+  }
+
+  /**
+   * Lets the handlers that it has started begin, and then all else that can run. Java's scheduler
+   * stays with one of its queues until that is empty, and readers and their handlers would keep
+   * each other in theirs: a timer takes this thread out of it.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // virtual threads share their carriers by courtesy
+  private static void giveWay() throws InterruptedException {
+    Thread.yield();
+    Thread.sleep(Duration.ofNanos(1));
   }
 
   /** Memory is taken as the bytes come in, for anybody can claim to have 64 KiB to send. */
