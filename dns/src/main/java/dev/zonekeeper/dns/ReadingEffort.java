@@ -1,11 +1,9 @@
 package dev.zonekeeper.dns;
 
-import org.xbill.DNS.Opcode;
-
 /**
- * What it takes to read an update, in steps: one for each label and each compression pointer (RFC
- * 1035 section 4.1.4) that its names lead to, ten for a record, one for four octets. A usual update
- * has a hundred, one of 64 KiB can have millions.
+ * What it takes to read a request, here or for {@code named}, in steps: one for each label and each
+ * compression pointer (RFC 1035 section 4.1.4) that its names lead to, ten for a record, one for
+ * four octets. A usual update has a hundred, one of 64 KiB can have millions.
  */
 public final class ReadingEffort {
   private static final int OF_A_RECORD = 10;
@@ -14,15 +12,13 @@ public final class ReadingEffort {
   private ReadingEffort() {}
 
   /**
-   * Counts them; 0 for all but a request with the opcode UPDATE, whose names alone are followed.
+   * Counts them; 0 for what is no request, for nobody follows its names.
    *
    * @param message any octets
    * @param ofInterest counting ends soon after that many
    */
   public static int of(byte[] message, int ofInterest) {
-    if (message.length < Wire.HEADER
-        || Wire.opcode(message) != Opcode.UPDATE
-        || Wire.isResponse(message)) {
+    if (message.length < Wire.HEADER || Wire.isResponse(message)) {
       return 0;
     }
     int steps = message.length / OCTETS_A_STEP;

@@ -30,7 +30,7 @@ public final class AtLimit {
     UPDATES("has the most updates under way, and more are turned away"),
     LARGE_UPDATES("has the most records in large updates under way, and more are turned away"),
     OCTETS("has the most octets of messages under way, and more are turned away"),
-    READING("sends updates that take too long to read, and more such are turned away"),
+    READING("sends messages that take too long to read, and more such are turned away"),
     GROWTH("takes much of the memory or the disk, and may take no more"),
     REWRITES("changes a large zone faster than its file may be written, and has to wait"),
     CHANGES(

@@ -11,16 +11,16 @@ import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
 /**
- * Bounds the {@linkplain ReadingEffort effort} that the updates of a key take of a gateway, and
- * those without one together. It is asked before they are read: what is refused then never waits
- * for a seat, and thousands at once would leave heartbeats no processor. Thread-safe.
+ * Bounds the {@linkplain ReadingEffort effort} that the messages of a key take of a gateway and of
+ * named, and those without one together. It is asked before they are read: what is refused then
+ * never waits for a seat, and thousands at once would leave heartbeats no processor. Thread-safe.
  */
 final class ReadingBudgets {
 
-  /** An update with no more is not counted: to turn it away would cost about as much. */
+  /** A message with no more is not counted: to turn it away would cost about as much. */
   private static final int LITTLE = 400;
 
-  /** 4 million steps a second, some tenth of a processor. */
+  /** 4 million steps a second. */
   private static final long NANOS_A_STEP_OF_A_KEY = 250;
 
   private static final long NANOS_A_STEP_OF_STRANGERS = 1_000;

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Update;
 
 class ReadingBudgetsTest {
@@ -57,6 +58,15 @@ class ReadingBudgetsTest {
     assertThat(admits(ofStranger)).isTrue();
     assertThat(admits(Scene.signed(deleting(Wire.ZONE, 12)))).isTrue();
     assertThat(admits(ofKey)).isFalse();
+  }
+
+  /** named reads all records of a query, too. */
+  @Test
+  void queriesCountAsUpdatesDo() {
+    Update query = deleting(DEEP, 50);
+    query.getHeader().setOpcode(Opcode.QUERY);
+
+    assertThat(stepsAdmitted(Scene.signed(query))).isBetween(4_000_000L, 4_010_000L);
   }
 
   private long stepsAdmitted(byte[] update) {
