@@ -273,7 +273,10 @@ public final class DnsServer implements AutoCloseable {
     Network from = Network.of(exchange.client().address());
     if (message.length >= DnsHeader.LENGTH && messages.take(from, 1)) {
       start(
-          () -> handler.handle(message, exchange),
+          () -> {
+            exchange.begins();
+            handler.handle(message, exchange);
+          },
           exchange,
           () -> {
             bytes.giveBack(from, counted(message));
@@ -281,6 +284,7 @@ public final class DnsServer implements AutoCloseable {
             done.run();
           });
     } else {
+      exchange.begins();
       refuse(message, exchange);
       bytes.giveBack(from, counted(message));
       done.run();

@@ -20,6 +20,9 @@ abstract class ServerExchange implements Exchange {
     postponed = new Postponed(event, rest);
   }
 
+  /** Its handler has a processor now, or it is refused. Called once. */
+  void begins() {}
+
   /** What has been left for later since this was called last. */
   final Optional<Postponed> takePostponed() {
     Optional<Postponed> taken = Optional.ofNullable(postponed);

@@ -47,6 +47,7 @@ final class TcpClientConnection implements Connections.Held {
   private final ServerLimits limits;
   private final FrameWriter writer;
   private final Semaphore slots;
+  private final Semaphore begun = new Semaphore(0);
   private final CompletableFuture<EndedBy> end = new CompletableFuture<>();
   private final ClientAddress client;
   private final Network network;
@@ -55,7 +56,8 @@ final class TcpClientConnection implements Connections.Held {
   private volatile long readingSince;
   private volatile Object note;
   private volatile boolean leavesNothing;
-  private int inThisRow;
+  private int octetsInThisRow;
+  private int handlersInThisRow;
 
   TcpClientConnection(Socket socket, DnsServer server, ServerLimits limits) throws IOException {
     this.socket = socket;
@@ -202,25 +204,26 @@ final class TcpClientConnection implements Connections.Held {
     var exchange = new TcpExchange();
     if (server.keeps(message, exchange)) {
       slots.acquire();
+      handlersInThisRow++;
       server.handle(message, exchange, this::handled);
     }
-    inThisRow += Math.max(length, LEAST_OCTETS);
-    if (inThisRow >= OCTETS_IN_A_ROW) {
-      inThisRow = 0;
+    octetsInThisRow += Math.max(length, LEAST_OCTETS);
+    if (octetsInThisRow >= OCTETS_IN_A_ROW) {
       giveWay();
     }
     return true;
   }
 
   /**
-   * Lets the handlers that it has started begin, and then all else that can run. Java's scheduler
-   * stays with one of its queues until that is empty, and readers and their handlers would keep
-   * each other in theirs: a timer takes this thread out of it.
+   * Waits until the handlers of this row have begun, so that no heartbeat finds thousands before
+   * it. Java's scheduler stays with one of its queues until that is empty, and readers and their
+   * handlers would keep each other in theirs: a timer takes this thread out of it.
    */
-  @SuppressWarnings("ThreadPriorityCheck") // virtual threads share their carriers by courtesy
-  private static void giveWay() throws InterruptedException {
-    Thread.yield();
+  private void giveWay() throws InterruptedException {
+    begun.acquire(handlersInThisRow);
     Thread.sleep(Duration.ofNanos(1));
+    handlersInThisRow = 0;
+    octetsInThisRow = 0;
   }
 
   /** Memory is taken as the bytes come in, for anybody can claim to have 64 KiB to send. */
@@ -253,6 +256,11 @@ final class TcpClientConnection implements Connections.Held {
   }
 
   private final class TcpExchange extends ServerExchange {
+
+    @Override
+    void begins() {
+      begun.release();
+    }
 
     @Override
     public ClientAddress client() {
