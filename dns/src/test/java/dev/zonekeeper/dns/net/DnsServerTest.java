@@ -131,7 +131,8 @@ class DnsServerTest {
               exchange.answer(answer(message));
             });
     int port;
-    try (Socket tcp = tcp(server)) {
+    // Bound first: a port that is chosen when it connects may be that of other connections, too.
+    try (Socket tcp = tcpFrom("127.0.0.1", server)) {
       port = tcp.getLocalPort();
       assertThat(exchange(tcp, query(1))).isEqualTo(answer(query(1)));
     }
