@@ -180,10 +180,19 @@ public final class Gateway {
   private void handle(byte[] message, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
     Request request = new Request(message);
-    if (!budgets.admits(request)) {
+    Optional<ReadingBudgets.Pass> pass = budgets.admit(request);
+    if (pass.isEmpty()) {
       exchange.answer(DnsHeader.servfail(message));
       return;
     }
+    try (var _ = pass.get()) {
+      read(request, exchange, origin);
+    }
+  }
+
+  private void read(Request request, Exchange exchange, Origin origin)
+      throws IOException, InterruptedException {
+    byte[] message = request.message();
     switch (Peek.of(message)) {
       case Peek.Unreadable() -> counters.message(Kind.UNREADABLE);
       case Peek.Malformed malformed when malformed.response() -> counters.message(Kind.RESPONSE);

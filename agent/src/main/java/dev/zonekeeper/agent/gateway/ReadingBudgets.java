@@ -20,20 +20,50 @@ final class ReadingBudgets {
   /** A message with no more is not counted: to turn it away would cost about as much. */
   private static final int LITTLE = 400;
 
-  /** 4 million steps a second. */
-  private static final long NANOS_A_STEP_OF_A_KEY = 250;
+  /** 2 million steps a second. */
+  private static final long NANOS_A_STEP_OF_A_KEY = 500;
 
-  private static final long NANOS_A_STEP_OF_STRANGERS = 1_000;
+  private static final long NANOS_A_STEP_OF_STRANGERS = 2_000;
 
   /** What is due in that time may be spent at once. */
-  private static final long IN_ADVANCE = Duration.ofSeconds(1).toNanos();
+  private static final long IN_ADVANCE = Duration.ofSeconds(2).toNanos();
+
+  /**
+   * So many are read at a time whatever has been spent: who waits for each answer is never turned
+   * away. The next may come before the thread of the last has ended.
+   */
+  private static final int IN_ANY_CASE = 2;
+
+  /** The right to read a message; closed when its thread has done with it. */
+  interface Pass extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  private static final Optional<Pass> FREE = Optional.of(() -> {});
+
+  private final class Account implements Pass {
+    /** When it has earned what it has spent. */
+    private long evenAt = nanoTime.getAsLong();
+
+    private int inHand;
+
+    long debt() {
+      return Math.max(0, evenAt - nanoTime.getAsLong());
+    }
+
+    @Override
+    public void close() {
+      synchronized (ReadingBudgets.this) {
+        inHand--;
+      }
+    }
+  }
 
   private final Replies replies;
   private final AtLimit limits;
   private final LongSupplier nanoTime;
-
-  /** The time at which each has earned what it has spent. */
-  private final Map<Optional<Name>, Long> evenAt = new HashMap<>();
+  private final Map<Optional<Name>, Account> accounts = new HashMap<>();
 
   ReadingBudgets(Replies replies, AtLimit limits, LongSupplier nanoTime) {
     this.replies = replies;
@@ -41,32 +71,40 @@ final class ReadingBudgets {
     this.nanoTime = nanoTime;
   }
 
-  /** Whether it may be read; it is counted then. It may be any octets. */
-  boolean admits(Request request) {
+  /** Counts a message, which may be any octets; empty if it is not to be read. */
+  Optional<Pass> admit(Request request) {
     byte[] message = request.message();
     if (ReadingEffort.of(message, LITTLE) <= LITTLE) {
-      return true;
+      return FREE;
     }
     Optional<Name> key = replies.signerOf(request);
-    if (!hasSomeLeft(key)) {
+    Optional<Account> account = enter(key);
+    if (account.isEmpty()) {
       limits.reached(AtLimit.Limit.READING, () -> Gateway.nameOf(key));
-      return false;
+      return Optional.empty();
     }
     long price = key.isPresent() ? NANOS_A_STEP_OF_A_KEY : NANOS_A_STEP_OF_STRANGERS;
-    spend(key, price * ReadingEffort.of(message, Integer.MAX_VALUE));
-    return true;
+    spend(account.get(), price * ReadingEffort.of(message, Integer.MAX_VALUE));
+    return Optional.of(account.get());
   }
 
-  private synchronized boolean hasSomeLeft(Optional<Name> key) {
-    long now = nanoTime.getAsLong();
-    return evenAt.getOrDefault(key, now) - now < IN_ADVANCE;
-  }
-
-  private synchronized void spend(Optional<Name> key, long nanos) {
-    long now = nanoTime.getAsLong();
-    if (!evenAt.containsKey(key)) {
-      evenAt.values().removeIf(then -> then - now < 0);
+  private synchronized Optional<Account> enter(Optional<Name> key) {
+    if (!accounts.containsKey(key)) {
+      accounts.values().removeIf(one -> one.inHand == 0 && one.debt() == 0);
     }
-    evenAt.put(key, now + Math.max(0, evenAt.getOrDefault(key, now) - now) + nanos);
+    Account account = accounts.computeIfAbsent(key, _ -> new Account());
+    if (account.debt() >= IN_ADVANCE && account.inHand >= IN_ANY_CASE) {
+      return Optional.empty();
+    }
+    account.inHand++;
+    return Optional.of(account);
+  }
+
+  /** What is read in any case adds nothing to a debt, or that would have no end. */
+  private synchronized void spend(Account account, long nanos) {
+    long debt = account.debt();
+    if (debt < IN_ADVANCE) {
+      account.evenAt = nanoTime.getAsLong() + debt + nanos;
+    }
   }
 }

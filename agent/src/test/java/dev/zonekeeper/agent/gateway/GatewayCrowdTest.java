@@ -299,16 +299,22 @@ class GatewayCrowdTest {
       throws Exception {
     Member leader = answeringOnlyNumberZero(AT_NAMED);
     Client stranger = scene.tcp(leader);
-    byte[] forged = large(1, Name.fromString("a.".repeat(120), Wire.ZONE), 5_000);
-    forged[forged.length - 10] ^= 1; // in its MAC
+    for (int id = 1; id <= 2; id++) {
+      stranger.send(forged(large(id, 100)));
+    }
+    await().until(() -> leader.named.working() == 2);
+    byte[] tooDeep = forged(large(3, Name.fromString("a.".repeat(120), Wire.ZONE), 5_000));
 
-    assertThat(Wire.rcode(stranger.ask(forged))).isEqualTo(Rcode.REFUSED);
-    await()
-        .pollInterval(Duration.ofMillis(1))
-        .until(() -> Wire.rcode(stranger.ask(forged)) == Rcode.SERVFAIL);
+    assertThat(Wire.rcode(stranger.ask(tooDeep))).isEqualTo(Rcode.REFUSED);
+    await().until(() -> Wire.rcode(stranger.ask(tooDeep)) == Rcode.SERVFAIL);
 
     assertThat(Wire.rcode(stranger.ask(Wire.update(0).toWire()))).isEqualTo(Rcode.NOERROR);
     assertThat(Wire.rcode(scene.tcp(leader).ask(large(0, 100)))).isEqualTo(Rcode.NOERROR);
+  }
+
+  private static byte[] forged(byte[] signed) {
+    signed[signed.length - 10] ^= 1; // in its MAC
+    return signed;
   }
 
   /** All 37,500 of the key. */

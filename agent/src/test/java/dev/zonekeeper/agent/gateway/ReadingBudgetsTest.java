@@ -30,10 +30,10 @@ class ReadingBudgetsTest {
   private final byte[] ofStranger = deleting(DEEP, 50).toWire();
 
   @Test
-  void aKeyHasFourMillionStepsASecondAndSavesNoMoreThanThat() {
+  void aKeyHasTwoMillionStepsASecondAndSavesNoMoreThanFour() {
     assertThat(stepsAdmitted(ofKey)).isBetween(4_000_000L, 4_010_000L);
 
-    now.addAndGet(Duration.ofMillis(500).toNanos());
+    now.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThat(stepsAdmitted(ofKey)).isBetween(1_990_000L, 2_010_000L);
 
     now.addAndGet(Duration.ofHours(1).toNanos());
@@ -41,7 +41,7 @@ class ReadingBudgetsTest {
   }
 
   @Test
-  void allWithoutAKeyHaveOneMillionAlsoUnderTheNameOfOne() {
+  void allWithoutAKeyHaveAQuarterOfThatAlsoUnderTheNameOfOne() {
     byte[] forged = ofKey.clone();
     forged[forged.length - 10] ^= 1; // in its MAC
 
@@ -60,6 +60,21 @@ class ReadingBudgetsTest {
     assertThat(admits(ofKey)).isFalse();
   }
 
+  @Test
+  void whoWaitsForEachAnswerIsNeverTurnedAwayAndOwesNoMoreForIt() {
+    ReadingBudgets.Pass last = () -> {};
+    for (int i = 0; i < 3_000; i++) {
+      ReadingBudgets.Pass next = budgets.admit(new Request(ofKey)).orElseThrow();
+      last.close();
+      last = next;
+    }
+    assertThat(admits(ofKey)).isTrue();
+    assertThat(admits(ofKey)).isFalse();
+
+    now.addAndGet(Duration.ofSeconds(1).toNanos());
+    assertThat(stepsAdmitted(ofKey)).isBetween(1_990_000L, 2_010_000L);
+  }
+
   /** named reads all records of a query, too. */
   @Test
   void queriesCountAsUpdatesDo() {
@@ -74,8 +89,9 @@ class ReadingBudgetsTest {
     return admitted * ReadingEffort.of(update, Integer.MAX_VALUE);
   }
 
+  /** It stays in hand. */
   private boolean admits(byte[] update) {
-    return budgets.admits(new Request(update));
+    return budgets.admit(new Request(update)).isPresent();
   }
 
   private static Update deleting(Name name, int times) {
