@@ -29,10 +29,13 @@ final class ReadingBudgets {
   private static final long IN_ADVANCE = Duration.ofSeconds(2).toNanos();
 
   /**
-   * So many are read at a time whatever has been spent: who waits for each answer is never turned
-   * away. The next may come before the thread of the last has ended.
+   * Who has no more in hand waits for each answer, and is not turned away whatever it has spent:
+   * its next may come before the thread of its last has ended.
    */
-  private static final int IN_ANY_CASE = 2;
+  private static final int FEW = 2;
+
+  /** Who was turned away has not that favour for so long. */
+  private static final long AS_A_FLOOD = Duration.ofSeconds(1).toNanos();
 
   /** The right to read a message; closed when its thread has done with it. */
   interface Pass extends AutoCloseable {
@@ -46,6 +49,7 @@ final class ReadingBudgets {
     /** When it has earned what it has spent. */
     private long evenAt = nanoTime.getAsLong();
 
+    private long floodsUntil = evenAt;
     private int inHand;
 
     long debt() {
@@ -93,14 +97,16 @@ final class ReadingBudgets {
       accounts.values().removeIf(one -> one.inHand == 0 && one.debt() == 0);
     }
     Account account = accounts.computeIfAbsent(key, _ -> new Account());
-    if (account.debt() >= IN_ADVANCE && account.inHand >= IN_ANY_CASE) {
+    long now = nanoTime.getAsLong();
+    if (account.debt() >= IN_ADVANCE && (account.inHand >= FEW || account.floodsUntil - now > 0)) {
+      account.floodsUntil = now + AS_A_FLOOD;
       return Optional.empty();
     }
     account.inHand++;
     return Optional.of(account);
   }
 
-  /** What is read in any case adds nothing to a debt, or that would have no end. */
+  /** What is read as a favour adds nothing to a debt, or that would have no end. */
   private synchronized void spend(Account account, long nanos) {
     long debt = account.debt();
     if (debt < IN_ADVANCE) {

@@ -9,6 +9,7 @@ import dev.zonekeeper.dns.Request;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,17 @@ class ReadingBudgetsTest {
 
     now.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThat(stepsAdmitted(ofKey)).isBetween(1_990_000L, 2_010_000L);
+  }
+
+  @Test
+  void aFloodGetsNothingBeyondItsBudgetWhenItsMessagesAreDone() {
+    Stream.generate(() -> budgets.admit(new Request(ofKey)))
+        .limit(1_000)
+        .flatMap(Optional::stream)
+        .toList()
+        .forEach(ReadingBudgets.Pass::close);
+
+    assertThat(admits(ofKey)).isFalse();
   }
 
   /** named reads all records of a query, too. */
