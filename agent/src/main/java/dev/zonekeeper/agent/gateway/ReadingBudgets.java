@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
@@ -46,21 +47,39 @@ final class ReadingBudgets {
   private static final Optional<Pass> FREE = Optional.of(() -> {});
 
   private final class Account implements Pass {
+    private final long nanosAStep;
+    private final AtomicInteger inHand = new AtomicInteger();
+
     /** When it has earned what it has spent. */
-    private long evenAt = nanoTime.getAsLong();
+    private volatile long evenAt = nanoTime.getAsLong();
 
     private long floodsUntil = evenAt;
-    private int inHand;
 
-    long debt() {
-      return Math.max(0, evenAt - nanoTime.getAsLong());
+    Account(Optional<Name> key) {
+      this.nanosAStep = key.isPresent() ? NANOS_A_STEP_OF_A_KEY : NANOS_A_STEP_OF_STRANGERS;
+    }
+
+    /** One at a time: counting takes long, too, and hundreds would get in meanwhile. */
+    synchronized boolean admits(byte[] message) {
+      long now = nanoTime.getAsLong();
+      long debt = Math.max(0, evenAt - now);
+      if (debt < IN_ADVANCE) {
+        evenAt = now + debt + nanosAStep * ReadingEffort.of(message, Integer.MAX_VALUE);
+      } else if (inHand.get() >= FEW || floodsUntil - now > 0) {
+        floodsUntil = now + AS_A_FLOOD;
+        return false;
+      }
+      inHand.incrementAndGet();
+      return true;
+    }
+
+    boolean isIdle() {
+      return inHand.get() == 0 && evenAt - nanoTime.getAsLong() < -IN_ADVANCE;
     }
 
     @Override
     public void close() {
-      synchronized (ReadingBudgets.this) {
-        inHand--;
-      }
+      inHand.decrementAndGet();
     }
   }
 
@@ -82,35 +101,18 @@ final class ReadingBudgets {
       return FREE;
     }
     Optional<Name> key = replies.signerOf(request);
-    Optional<Account> account = enter(key);
-    if (account.isEmpty()) {
-      limits.reached(AtLimit.Limit.READING, () -> Gateway.nameOf(key));
-      return Optional.empty();
+    Account account = accountOf(key);
+    if (account.admits(message)) {
+      return Optional.of(account);
     }
-    long price = key.isPresent() ? NANOS_A_STEP_OF_A_KEY : NANOS_A_STEP_OF_STRANGERS;
-    spend(account.get(), price * ReadingEffort.of(message, Integer.MAX_VALUE));
-    return Optional.of(account.get());
+    limits.reached(AtLimit.Limit.READING, () -> Gateway.nameOf(key));
+    return Optional.empty();
   }
 
-  private synchronized Optional<Account> enter(Optional<Name> key) {
+  private synchronized Account accountOf(Optional<Name> key) {
     if (!accounts.containsKey(key)) {
-      accounts.values().removeIf(one -> one.inHand == 0 && one.debt() == 0);
+      accounts.values().removeIf(Account::isIdle);
     }
-    Account account = accounts.computeIfAbsent(key, _ -> new Account());
-    long now = nanoTime.getAsLong();
-    if (account.debt() >= IN_ADVANCE && (account.inHand >= FEW || account.floodsUntil - now > 0)) {
-      account.floodsUntil = now + AS_A_FLOOD;
-      return Optional.empty();
-    }
-    account.inHand++;
-    return Optional.of(account);
-  }
-
-  /** What is read as a favour adds nothing to a debt, or that would have no end. */
-  private synchronized void spend(Account account, long nanos) {
-    long debt = account.debt();
-    if (debt < IN_ADVANCE) {
-      account.evenAt = nanoTime.getAsLong() + debt + nanos;
-    }
+    return accounts.computeIfAbsent(key, Account::new);
   }
 }

@@ -8,8 +8,12 @@ import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.Request;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -85,6 +89,19 @@ class ReadingBudgetsTest {
         .forEach(ReadingBudgets.Pass::close);
 
     assertThat(admits(ofKey)).isFalse();
+  }
+
+  /** The count of a long one lets other threads by. */
+  @Test
+  void hundredsThatComeAtOnceGetNoMore() throws Exception {
+    byte[] ofHalfAMillion = deleting(DEEP, 5_000).toWire();
+    Callable<Boolean> asks = () -> admits(ofHalfAMillion);
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(threads.invokeAll(Collections.nCopies(200, asks)))
+          .filteredOn(Future::resultNow)
+          .hasSize(2);
+    }
   }
 
   /** named reads all records of a query, too. */
