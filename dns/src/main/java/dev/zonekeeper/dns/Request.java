@@ -1,6 +1,8 @@
 package dev.zonekeeper.dns;
 
 import java.time.Clock;
+import java.util.Optional;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /**
@@ -20,6 +22,11 @@ public final class Request {
   /** The message as it came. */
   public byte[] message() {
     return message;
+  }
+
+  /** The name of the key in its TSIG record, be the signature right or wrong. */
+  public Optional<Name> claimedKey() {
+    return TsigRr.of(message).map(TsigRr::key);
   }
 
   /** Whether it has a SIG(0) record (RFC 2931), right or wrong. It must have a header at least. */

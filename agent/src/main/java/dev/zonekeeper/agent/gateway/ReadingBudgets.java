@@ -53,7 +53,7 @@ final class ReadingBudgets {
     /** When it has earned what it has spent. */
     private volatile long evenAt = nanoTime.getAsLong();
 
-    private long floodsUntil = evenAt;
+    private volatile long floodsUntil = evenAt;
 
     Account(Optional<Name> key) {
       this.nanosAStep = key.isPresent() ? NANOS_A_STEP_OF_A_KEY : NANOS_A_STEP_OF_STRANGERS;
@@ -71,6 +71,11 @@ final class ReadingBudgets {
       }
       inHand.incrementAndGet();
       return true;
+    }
+
+    boolean takesNoneNow() {
+      long now = nanoTime.getAsLong();
+      return floodsUntil - now > 0 && evenAt - now >= IN_ADVANCE;
     }
 
     boolean isIdle() {
@@ -100,13 +105,24 @@ final class ReadingBudgets {
     if (ReadingEffort.of(message, LITTLE) <= LITTLE) {
       return FREE;
     }
+    // To check the signature would be most of what a flood costs.
+    Optional<Name> claimed = request.claimedKey();
+    if (takesNoneNow(claimed)) {
+      return turnedAway(claimed);
+    }
     Optional<Name> key = replies.signerOf(request);
     Account account = accountOf(key);
-    if (account.admits(message)) {
-      return Optional.of(account);
-    }
+    return account.admits(message) ? Optional.of(account) : turnedAway(key);
+  }
+
+  private Optional<Pass> turnedAway(Optional<Name> key) {
     limits.reached(AtLimit.Limit.READING, () -> Gateway.nameOf(key));
     return Optional.empty();
+  }
+
+  private synchronized boolean takesNoneNow(Optional<Name> key) {
+    Account account = accounts.get(key);
+    return account != null && account.takesNoneNow();
   }
 
   private synchronized Account accountOf(Optional<Name> key) {
