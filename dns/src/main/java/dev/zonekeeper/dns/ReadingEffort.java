@@ -3,7 +3,8 @@ package dev.zonekeeper.dns;
 /**
  * What it takes to read a request, here or for {@code named}, in steps: one for each label and each
  * compression pointer (RFC 1035 section 4.1.4) that its names lead to, ten for a record, one for
- * four octets. A usual update has a hundred, one of 64 KiB can have millions.
+ * four octets. A question of n labels counts as n²/8, for its zone is looked for among all ends of
+ * its name. A usual update has a hundred, one of 64 KiB can have millions.
  */
 public final class ReadingEffort {
   private static final int OF_A_RECORD = 10;
@@ -21,7 +22,8 @@ public final class ReadingEffort {
     if (message.length < Wire.HEADER || Wire.isResponse(message)) {
       return 0;
     }
-    int steps = message.length / OCTETS_A_STEP;
+    int labels = ofName(message, Wire.HEADER);
+    int steps = message.length / OCTETS_A_STEP + labels * labels / 8;
     RecordCursor record = new RecordCursor(message);
     while (steps <= ofInterest && record.next()) {
       steps += OF_A_RECORD + ofName(message, record.start()) + NamesInData.steps(message, record);

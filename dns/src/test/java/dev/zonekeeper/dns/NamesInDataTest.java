@@ -89,7 +89,7 @@ class NamesInDataTest {
     byte[] loops = adding(Type.PTR, "c111", 4_000);
 
     assertThat(ReadingEffort.of(flat, Integer.MAX_VALUE))
-        .isEqualTo(flat.length / 4 + 4_000 * (10 + 5 + 5));
+        .isEqualTo(flat.length / 4 + 4 * 4 / 8 + 4_000 * (10 + 5 + 5));
     assertThat(ReadingEffort.of(loops, Integer.MAX_VALUE)).isGreaterThan(1_000_000);
   }
 

@@ -17,8 +17,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 class ReadingBudgetsTest {
@@ -111,6 +115,18 @@ class ReadingBudgetsTest {
     query.getHeader().setOpcode(Opcode.QUERY);
 
     assertThat(stepsAdmitted(Scene.signed(query))).isBetween(4_000_000L, 4_010_000L);
+  }
+
+  @Test
+  void aShortQueryCountsIfItsNameIsDeeperThanThatOfAnAddress() {
+    stepsAdmitted(ofKey);
+
+    assertThat(admits(asking(DEEP))).isFalse();
+    assertThat(admits(asking(Name.fromConstantString("f.".repeat(32) + "ip6.arpa.")))).isTrue();
+  }
+
+  private static byte[] asking(Name name) {
+    return Scene.signed(Message.newQuery(Record.newRecord(name, Type.SOA, DClass.IN)));
   }
 
   private long stepsAdmitted(byte[] update) {
