@@ -274,6 +274,40 @@ class DnsServerTest {
   }
 
   @Test
+  void aConnectionWithANoteOutlastsThoseWithout() throws Exception {
+    DnsServer server =
+        server(
+            ServerLimits.DEFAULT.withCounts(2, 100, 10),
+            (message, exchange) -> {
+              if (DnsHeader.id(message) == 1) {
+                exchange.note("a member");
+              }
+              exchange.answer(answer(message));
+            });
+    Socket member = tcp(server);
+    exchange(member, query(1));
+    Socket stranger = tcpFrom("127.0.0.2", server);
+    exchange(stranger, query(2));
+    await().until(() -> server.messagesInFlight() == 0);
+
+    exchange(tcpFrom("127.0.0.3", server), query(3));
+
+    assertClosed(stranger);
+    exchange(member, query(4));
+  }
+
+  /** Its reader waits for the handlers of each row to begin, and these have none. */
+  @Test
+  void aConnectionIsReadOnAfterHundredsOfMessagesThatAreNotHandled() throws Exception {
+    Socket tcp = tcp(server(ServerLimits.DEFAULT, ECHO));
+    for (int i = 0; i < 300; i++) {
+      send(tcp, new byte[1]);
+    }
+
+    assertThat(exchange(tcp, query(1))).isEqualTo(answer(query(1)));
+  }
+
+  @Test
   void whoTakesAllConnectionsLosesOneToTheNextClient() throws Exception {
     DnsServer server = server(ServerLimits.DEFAULT.withCounts(3, 100, 10), ECHO);
     for (int id = 1; id <= 3; id++) {
