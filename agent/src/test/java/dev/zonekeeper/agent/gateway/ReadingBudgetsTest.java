@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,13 +96,18 @@ class ReadingBudgetsTest {
     assertThat(admits(ofKey)).isFalse();
   }
 
-  /** The count of a long one lets other threads by. */
+  /** To count a long one takes milliseconds. */
   @Test
   void hundredsThatComeAtOnceGetNoMore() throws Exception {
     byte[] ofHalfAMillion = deleting(DEEP, 5_000).toWire();
-    Callable<Boolean> asks = () -> admits(ofHalfAMillion);
+    var together = new CyclicBarrier(200);
+    Callable<Boolean> asks =
+        () -> {
+          together.await();
+          return admits(ofHalfAMillion);
+        };
 
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var threads = Executors.newCachedThreadPool()) {
       assertThat(threads.invokeAll(Collections.nCopies(200, asks)))
           .filteredOn(Future::resultNow)
           .hasSize(2);
