@@ -96,8 +96,15 @@ final class Connections<T extends Connections.Held> {
     return networks.values().stream().flatMap(Set::stream);
   }
 
-  /** Of the network that holds the most bytes, the one with the most; empty: nobody holds any. */
+  /**
+   * Of the network that holds the most bytes, the one with the most; empty: nobody holds any. Known
+   * ones neither count nor go while others hold some.
+   */
   synchronized Optional<T> withMost(ToIntFunction<T> bytes) {
+    return ofLargest(one -> one.isKnown() ? 0 : bytes.applyAsInt(one)).or(() -> ofLargest(bytes));
+  }
+
+  private Optional<T> ofLargest(ToIntFunction<T> bytes) {
     return largest(own -> own.stream().mapToInt(bytes).sum(), 0).stream().max(comparingInt(bytes));
   }
 

@@ -124,6 +124,15 @@ class ConnectionsTest {
   }
 
   @Test
+  void aKnownOneKeepsItsBytesWhileOthersHoldAny() {
+    var member = new Connection(InetAddress.ofLiteral("192.0.2.1"), false, 60_000, 0, true);
+    Connection stranger = unread("192.0.2.1", 1);
+
+    assertThat(of(member, stranger).withMost(Connection::unreadBytes)).contains(stranger);
+    assertThat(of(member, silent("::1", 1)).withMost(Connection::unreadBytes)).contains(member);
+  }
+
+  @Test
   void addressesOfOneIpv6NetworkCountTogether() {
     Connection longest = silent("2001:db8:0:1::7", 9_000_000);
 
