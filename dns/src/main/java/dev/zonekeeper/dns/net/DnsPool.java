@@ -213,6 +213,8 @@ public final class DnsPool implements Exchanger, AutoCloseable {
   public void stream(byte[] query, Duration idleTimeout, Predicate<byte[]> onMessage)
       throws IOException {
     try (Socket socket = dialer.dial(limits.connectTimeout)) {
+      // Or each would keep its port for a minute (RFC 9293 section 3.6.1), and thousands all.
+      socket.setSoLinger(true, 0);
       lock.lock();
       try {
         if (closed) {

@@ -432,6 +432,27 @@ class DnsPoolTest {
     assertThat(lengths).containsExactly(100, 101, 102);
   }
 
+  /** Or its port would be taken for a minute, and anybody can have a gateway make thousands. */
+  @Test
+  void aStreamEndsWithAReset() throws Exception {
+    try (var server = new ServerSocket(0, 1, LOOPBACK.getAddress())) {
+      var at = (InetSocketAddress) server.getLocalSocketAddress();
+      DnsPool pool = pool(at, limits(1, 10), Optional.empty());
+      Future<?> streamed =
+          threads.submit(() -> {
+            pool.stream(query(1), LONG, _ -> false);
+            return null;
+          });
+
+      try (Socket asked = server.accept()) {
+        byte[] query = TcpFrames.read(asked.getInputStream()).orElseThrow();
+        TcpFrames.write(asked.getOutputStream(), answer(query));
+        streamed.get();
+        assertThatThrownBy(asked.getInputStream()::read).isInstanceOf(SocketException.class);
+      }
+    }
+  }
+
   @Test
   void aStreamThatStopsIsAnError() throws Exception {
     DnsServer silent = server((message, exchange) -> {});
