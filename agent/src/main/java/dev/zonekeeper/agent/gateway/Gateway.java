@@ -293,7 +293,9 @@ public final class Gateway {
     Answer answer;
     try (var ending = new Ending(made -> took(made, arrived), seat::close)) {
       seat.takeForUpdate(exchange.client().address());
-      answer = ending.of(onlyOnce(request, update, seat, origin));
+      boolean mayBeOld = hasJustWoken.getAsBoolean() || exchange.mayBeOld();
+      answer =
+          ending.of(mayBeOld ? UpdateRelay.MAY_BE_OLD : onlyOnce(request, update, seat, origin));
     } catch (WaitingRoom.NoRoomException e) {
       answer = Answer.notTaken(e.getMessage());
       took(answer, arrived);
@@ -316,9 +318,6 @@ public final class Gateway {
   private Answer onlyOnce(
       Request request, Peek.Readable update, WaitingRoom.Seat seat, Origin origin)
       throws NotSentException, InterruptedException {
-    if (hasJustWoken.getAsBoolean()) {
-      return UpdateRelay.MAY_BE_OLD;
-    }
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(request, update);
     if (key.isEmpty()) {

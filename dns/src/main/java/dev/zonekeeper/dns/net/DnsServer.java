@@ -347,14 +347,15 @@ public final class DnsServer implements AutoCloseable {
     return address;
   }
 
-  private void accept(Socket socket) throws IOException {
+  private void accept(Socket socket, boolean mayHaveWaited) throws IOException {
     if (connections.size() >= limits.tcpConnections() && !makeRoom(socket)) {
       happened(ServerEvent.CONNECTION_REFUSED, socket.getInetAddress());
       socket.close();
       return;
     }
     socket.setTcpNoDelay(true);
-    var connection = new TcpClientConnection(socket, this, limits);
+    int oldOctets = mayHaveWaited ? socket.getInputStream().available() : 0;
+    var connection = new TcpClientConnection(socket, oldOctets, this, limits);
     connections.add(connection);
     Thread.ofVirtual()
         .name("dns-tcp")

@@ -14,6 +14,14 @@ public interface Exchange {
   boolean tcp();
 
   /**
+   * Whether the message may have come, on a connection that was not accepted yet, while this
+   * process stood still for more than 5 s.
+   */
+  default boolean mayBeOld() {
+    return false;
+  }
+
+  /**
    * Sends the answer. Not to be called for a message that is to be dropped. It waits for nobody: a
    * client that does not read its answers loses its connection when they are too many.
    *

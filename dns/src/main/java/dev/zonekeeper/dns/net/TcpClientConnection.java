@@ -56,11 +56,17 @@ final class TcpClientConnection implements Connections.Held {
   private volatile long readingSince;
   private volatile Object note;
   private volatile boolean leavesNothing;
+  private int oldOctets;
   private int octetsInThisRow;
   private int handlersInThisRow;
 
-  TcpClientConnection(Socket socket, DnsServer server, ServerLimits limits) throws IOException {
+  /**
+   * @param oldOctets so many of those that it begins with {@linkplain Exchange#mayBeOld may be old}
+   */
+  TcpClientConnection(Socket socket, int oldOctets, DnsServer server, ServerLimits limits)
+      throws IOException {
     this.socket = socket;
+    this.oldOctets = oldOctets;
     this.server = server;
     this.limits = limits;
     this.writer = new FrameWriter(socket.getOutputStream(), server::unread, e -> over());
@@ -201,7 +207,8 @@ final class TcpClientConnection implements Connections.Held {
     byte[] message = receive(in, length);
     readingSince = 0;
     server.happened(ServerEvent.TCP_MESSAGE);
-    var exchange = new TcpExchange();
+    var exchange = new TcpExchange(oldOctets > 0);
+    oldOctets = Math.max(0, oldOctets - 2 - length);
     if (server.keeps(message, exchange)) {
       slots.acquire();
       handlersInThisRow++;
@@ -256,6 +263,16 @@ final class TcpClientConnection implements Connections.Held {
   }
 
   private final class TcpExchange extends ServerExchange {
+    private final boolean mayBeOld;
+
+    TcpExchange(boolean mayBeOld) {
+      this.mayBeOld = mayBeOld;
+    }
+
+    @Override
+    public boolean mayBeOld() {
+      return mayBeOld;
+    }
 
     @Override
     void begins() {

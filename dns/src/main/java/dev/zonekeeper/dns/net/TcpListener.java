@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,7 +12,6 @@ import org.slf4j.LoggerFactory;
 /** A TCP port of a {@link DnsServer}, and the thread that accepts connections on it. */
 final class TcpListener implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
-  private static final int BACKLOG = 4096;
   private static final Duration ACCEPT_PAUSE = Duration.ofMillis(100);
   private static final Duration ACCEPTOR_END = Duration.ofSeconds(1);
 
@@ -20,7 +20,12 @@ final class TcpListener implements AutoCloseable {
 
   /** What becomes of a connection; what it throws is logged. */
   interface Taker {
-    void take(Socket connection) throws IOException;
+    /**
+     * Takes it.
+     *
+     * @param mayHaveWaited whether it may have been made while this process stood still
+     */
+    void take(Socket connection, boolean mayHaveWaited) throws IOException;
   }
 
   private TcpListener(ServerSocket socket, Taker taker) {
@@ -33,7 +38,7 @@ final class TcpListener implements AutoCloseable {
     ServerSocket socket = new ServerSocket();
     try {
       socket.setReuseAddress(true);
-      socket.bind(at, BACKLOG);
+      socket.bind(at, Backlog.LENGTH);
       return new TcpListener(socket, taker);
     } catch (IOException e) {
       socket.close();
@@ -50,9 +55,14 @@ final class TcpListener implements AutoCloseable {
   }
 
   private void acceptAll(Taker taker) {
+    Backlog backlog = new Backlog(System.nanoTime());
     while (!socket.isClosed()) {
       try {
-        taker.take(socket.accept());
+        socket.setSoTimeout(backlog.patienceMillis());
+        Socket connection = socket.accept();
+        taker.take(connection, backlog.mayHaveWaited(System.nanoTime()));
+      } catch (SocketTimeoutException none) {
+        backlog.wasEmpty(System.nanoTime());
       } catch (IOException e) {
         if (!socket.isClosed()) {
           log.warn("{}: a TCP connection could not be accepted: {}", address(), e.getMessage());
