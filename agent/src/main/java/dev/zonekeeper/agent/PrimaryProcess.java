@@ -15,7 +15,6 @@ import dev.zonekeeper.agent.gateway.Gateway;
 import dev.zonekeeper.agent.gateway.GatewayCounters;
 import dev.zonekeeper.agent.gateway.GatewaySettings;
 import dev.zonekeeper.agent.gateway.Leadership;
-import dev.zonekeeper.agent.gateway.Wakefulness;
 import dev.zonekeeper.agent.http.StatusServer;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.named.Growth;
@@ -85,7 +84,6 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final MemberParts parts;
   private final Threads threads = new Threads();
   private final KeepsUp keepsUp = new KeepsUp();
-  private final Wakefulness wakefulness = new Wakefulness(System::nanoTime);
   private final PrometheusMeterRegistry metrics =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final GatewayCounters counters = new GatewayCounters(metrics);
@@ -231,7 +229,6 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             named::answered,
             growth::isFull,
             growth::isMemoryTight,
-            wakefulness::hasJustWoken,
             gatewaySettings(parts.timing()),
             counters,
             System::nanoTime);
@@ -290,7 +287,6 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("growth-watch", growth::watch);
-    threads.start("wakefulness", wakefulness::watch);
     threads.start("upkeep", member::upkeep);
     threads.start("better-leader", betterLeader::run);
     threads.start("disk-watch", member::watchDisk);

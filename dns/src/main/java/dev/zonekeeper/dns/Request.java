@@ -29,12 +29,16 @@ public final class Request {
     return TsigRr.of(message).map(TsigRr::key);
   }
 
-  /** Whether it has a SIG(0) record (RFC 2931), right or wrong. It must have a header at least. */
+  /**
+   * Whether it ends in a SIG(0) record (RFC 2931), right or wrong. It must have a header at least.
+   */
   public boolean hasSig0() {
     RecordCursor record = new RecordCursor(message);
     while (record.next()) {
-      if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
-        return true;
+      if (record.section() == RecordCursor.ADDITIONAL && record.isLastInMessage()) {
+        return record.type() == Type.SIG
+            && record.dataLength() >= 2
+            && Wire.u16(message, record.dataAt()) == 0; // the type covered
       }
     }
     return false;

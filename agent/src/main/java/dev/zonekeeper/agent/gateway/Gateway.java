@@ -96,7 +96,6 @@ public final class Gateway {
   private final Replies replies;
   private final Predicate<Name> isFull;
   private final OldVersions oldVersions;
-  private final BooleanSupplier hasJustWoken;
   private final GatewayCounters counters;
   private final LongSupplier nanoTime;
   private final FailureLog failures;
@@ -110,7 +109,6 @@ public final class Gateway {
    * @param zones the zones of the cluster, as they are when it is asked
    * @param isFull whether a zone may take no more records now
    * @param isMemoryTight whether named is near to having so much memory that zones are full
-   * @param hasJustWoken whether updates that come in now may have waited for long
    * @param nanoTime a clock that never goes back, in nanoseconds, like {@link System#nanoTime}
    */
   public Gateway(
@@ -123,7 +121,6 @@ public final class Gateway {
       Supplier<Set<Name>> zones,
       Predicate<Name> isFull,
       BooleanSupplier isMemoryTight,
-      BooleanSupplier hasJustWoken,
       GatewaySettings settings,
       GatewayCounters counters,
       LongSupplier nanoTime) {
@@ -132,7 +129,7 @@ public final class Gateway {
         new LeaderRoute(leadership, forwarding::toAsk, settings.writeHold(), counters, nanoTime);
     this.leadership = leadership;
     this.commits = commits;
-    var relay = new UpdateRelay(hasJustWoken, settings, counters);
+    var relay = new UpdateRelay(settings, counters);
     this.updates = new UpdatePath(route, relay, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(
@@ -145,7 +142,6 @@ public final class Gateway {
         new Retransmissions(settings.remember(), MAX_REMEMBERED, MAX_REMEMBERED_BYTES, nanoTime);
     this.replies = replies;
     this.isFull = isFull;
-    this.hasJustWoken = hasJustWoken;
     this.counters = counters;
     this.waitingRoom = new WaitingRoom(counters.limits());
     this.budgets = new ReadingBudgets(replies, counters.limits(), nanoTime);
@@ -293,9 +289,8 @@ public final class Gateway {
     Answer answer;
     try (var ending = new Ending(made -> took(made, arrived), seat::close)) {
       seat.takeForUpdate(exchange.client().address());
-      boolean mayBeOld = hasJustWoken.getAsBoolean() || exchange.mayBeOld();
-      answer =
-          ending.of(mayBeOld ? UpdateRelay.MAY_BE_OLD : onlyOnce(request, update, seat, origin));
+      var arrival = new UpdatePath.Arrival(request, update, seat, origin, exchange::mayBeOld);
+      answer = ending.of(exchange.mayBeOld() ? UpdatePath.MAY_BE_OLD : onlyOnce(arrival));
     } catch (WaitingRoom.NoRoomException e) {
       answer = Answer.notTaken(e.getMessage());
       took(answer, arrived);
@@ -315,13 +310,15 @@ public final class Gateway {
   }
 
   /** If the first of several retransmissions is not answered, none of them is. */
-  private Answer onlyOnce(
-      Request request, Peek.Readable update, WaitingRoom.Seat seat, Origin origin)
+  private Answer onlyOnce(UpdatePath.Arrival arrival)
       throws NotSentException, InterruptedException {
+    Request request = arrival.request();
+    Peek.Readable update = arrival.update();
+    Origin origin = arrival.origin();
     byte[] message = request.message();
     Optional<Retransmissions.Key> key = identity(request, update);
     if (key.isEmpty()) {
-      return updates.take(request, update, seat, origin, _ -> true, () -> {});
+      return updates.take(arrival, _ -> true, () -> {});
     }
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
@@ -332,7 +329,7 @@ public final class Gateway {
         try (var ending =
             new Ending(answer -> remember(first, request, update, answer), first::abandon)) {
           Predicate<Leadership.View> asks = asked -> first.asks(asked, zoneId(update, asked));
-          yield ending.of(updates.take(request, update, seat, origin, asks, first::judged));
+          yield ending.of(updates.take(arrival, asks, first::judged));
         }
       }
       case Retransmissions.Again again -> {

@@ -11,6 +11,7 @@ import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -21,7 +22,17 @@ final class UpdatePath {
           "it was answered before, and what it is about has changed since, or may have; to do it"
               + " once more, sign it anew");
 
+  static final Answer MAY_BE_OLD =
+      Answer.notTaken(
+          "this member stood still, and the update may have waited for long; sign it anew");
+
   private static final Answer NO_ROOM = Answer.notTaken("too many large updates are under way");
+
+  private static final Answer TOO_MANY_COPIES =
+      Answer.notTaken("it was answered before, and too many copies wait to be answered again");
+
+  /** So many kept answers of a key and a zone are confirmed at a time. */
+  private static final int REPEATS = 8;
 
   /** No member's name. */
   private static final String THIS_MEMBER = "";
@@ -35,6 +46,9 @@ final class UpdatePath {
 
   /** A key has more places than it can take in one zone, so has a zone, and all have more yet. */
   private final Turns<To<Writer>, To<Optional<NameKey>>> turns;
+
+  /** Anybody who has seen an update can send thousands of copies, and they cost named nothing. */
+  private final Turns<Writer, Optional<NameKey>> repeats;
 
   private final Shares<NameKey> places;
 
@@ -50,6 +64,18 @@ final class UpdatePath {
       this(new NameKey(update.name()), update.tsigKey().map(NameKey::new));
     }
   }
+
+  /**
+   * An update that has its seat at this member.
+   *
+   * @param mayBeOld whether the member has stood still since it came
+   */
+  record Arrival(
+      Request request,
+      Peek.Readable update,
+      WaitingRoom.Seat seat,
+      Origin origin,
+      BooleanSupplier mayBeOld) {}
 
   /** What a leader that stands still has not answered takes no turn at the next. */
   private record To<K>(String leader, K whose) {}
@@ -71,6 +97,7 @@ final class UpdatePath {
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     this.turns = new Turns<>(most, settings.updatesOfAKey(), waiting);
+    this.repeats = new Turns<>(REPEATS, 4 * REPEATS, waiting);
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
     this.inAnyCase = new Allowances<>(most / 6);
     this.crowd = Crowd.inTwoSteps(turns, inAnyCase.beside(places));
@@ -88,25 +115,20 @@ final class UpdatePath {
    *     the answer
    * @param judged told when this member's named has judged it
    */
-  Answer take(
-      Request request,
-      Peek.Readable update,
-      WaitingRoom.Seat seat,
-      Origin origin,
-      Predicate<Leadership.View> asks,
-      Runnable judged)
+  Answer take(Arrival arrival, Predicate<Leadership.View> asks, Runnable judged)
       throws InterruptedException {
-    Writer writer = new Writer(update);
-    Supplier<Duration> hold = route.holdFromNow(origin);
+    Request request = arrival.request();
+    Writer writer = new Writer(arrival.update());
+    Supplier<Duration> hold = route.holdFromNow(arrival.origin());
     return route.take(
-        origin,
+        arrival.origin(),
         new LeaderRoute.Attempt() {
           @Override
           public Answer here(Leadership.Here view) throws NotSentException, InterruptedException {
             if (!asks.test(view)) {
               return OUTDATED;
             }
-            return seat.findsRoomForNames(settings.namedTimeout())
+            return arrival.seat().findsRoomForNames(settings.namedTimeout())
                 ? apply(request, writer, view, judged)
                 : NO_ROOM;
           }
@@ -117,7 +139,11 @@ final class UpdatePath {
             if (!asks.test(view)) {
               return OUTDATED;
             }
-            Turns.Work forward = _ -> relay.forward(request.message(), writer, leader);
+            Turns.Work forward =
+                _ ->
+                    arrival.mayBeOld().getAsBoolean()
+                        ? MAY_BE_OLD
+                        : relay.forward(request.message(), writer, leader);
             return inTurn(new To<>(view.member(), writer), hold.get(), forward);
           }
 
@@ -143,7 +169,9 @@ final class UpdatePath {
             return OUTDATED;
           }
         };
-    return inTurn(new To<>(THIS_MEMBER, new Writer(update)), settings.namedTimeout(), confirm);
+    Writer writer = new Writer(update);
+    return repeats.take(
+        writer, writer.key(), settings.namedTimeout(), confirm, () -> TOO_MANY_COPIES);
   }
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)

@@ -7,20 +7,13 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** Passes updates on to the leader. */
 final class UpdateRelay {
-  static final Answer MAY_BE_OLD =
-      Answer.notTaken(
-          "this member stood still, and the update may have waited for long; sign it anew");
-
-  private final BooleanSupplier hasJustWoken;
   private final Duration timeout;
   private final GatewayCounters counters;
 
-  UpdateRelay(BooleanSupplier hasJustWoken, GatewaySettings settings, GatewayCounters counters) {
-    this.hasJustWoken = hasJustWoken;
+  UpdateRelay(GatewaySettings settings, GatewayCounters counters) {
     this.timeout = settings.forwardTimeout();
     this.counters = counters;
   }
@@ -32,9 +25,6 @@ final class UpdateRelay {
    */
   Answer forward(byte[] message, Writer writer, DnsPool leader)
       throws NotSentException, InterruptedException {
-    if (hasJustWoken.getAsBoolean()) {
-      return MAY_BE_OLD;
-    }
     counters.forwarded();
     byte[] answer;
     try {

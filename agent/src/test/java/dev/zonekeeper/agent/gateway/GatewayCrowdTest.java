@@ -187,7 +187,7 @@ class GatewayCrowdTest {
     client.send(Scene.signed(Wire.withEdns(Wire.update(0), 1232)));
     await().until(() -> standby.queued("update") == 1);
 
-    standby.hasJustWoken.set(true);
+    standby.standsStill();
     over.countDown();
 
     assertThat(Wire.why(client.receive())).contains("stood still");

@@ -351,6 +351,22 @@ class GatewayForwardTest {
     assertThat(leader.named.received()).hasSize(1);
   }
 
+  /** Or a stranger could make the answers of all others forgotten. */
+  @Test
+  void anotherSigRecordIsNoSignature() throws Exception {
+    Member leader = scene.leader(patient());
+    Message update = update(7);
+    Instant now = Instant.now();
+    update.addRecord(
+        new SIGRecord(Name.root, DClass.IN, 0, 1, 13, 0, now, now, 1, Wire.ZONE, new byte[64]),
+        Section.ADDITIONAL);
+
+    scene.udp(leader).ask(update.toWire());
+    scene.udp(leader).ask(update.toWire());
+
+    assertThat(leader.named.received()).hasSize(2);
+  }
+
   /** A standby does not see what has changed since. */
   @Test
   void whatIsNotSignedIsJudgedAnewEachTime() throws Exception {

@@ -598,6 +598,27 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void ofManyCopiesOfAnAnsweredUpdateFewAreConfirmedAtATime() throws Exception {
+    Member leader = scene.leader(patient());
+    byte[] sent = signed(update(7));
+    Client client = scene.tcp(leader);
+    client.ask(sent);
+    leader.commits.hold();
+
+    for (int i = 0; i < 50; i++) {
+      client.send(sent);
+    }
+    await().until(() -> leader.count("zonekeeper_gateway_retransmissions") == 50);
+    await().until(() -> leader.commits.waiting() == 8);
+    leader.commits.release();
+
+    for (int i = 0; i < 50; i++) {
+      assertThat(rcode(client.receive())).isEqualTo(Rcode.NOERROR);
+    }
+    assertThat(leader.named.received()).hasSize(1);
+  }
+
+  @Test
   void whoHasNoKeyDoesNotMakeACopyOutdated() throws Exception {
     Client client = scene.udp(scene.leader(patient()));
     byte[] first = signed(update(7));
@@ -654,7 +675,7 @@ class GatewayUpdateTest {
   @Test
   void whatWaitedWhileThisMemberStoodStillIsNotApplied() throws Exception {
     Member leader = scene.leader(patient());
-    leader.hasJustWoken.set(true);
+    leader.standsStill();
 
     byte[] answer = scene.udp(leader).ask(signed(withEdns(update(7), 1232)));
 

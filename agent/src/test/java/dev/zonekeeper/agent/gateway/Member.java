@@ -36,7 +36,7 @@ final class Member implements AutoCloseable {
   private final Map<String, DnsPool> others = new ConcurrentHashMap<>();
   private final List<DnsPool> pools = new ArrayList<>();
   final AtomicBoolean isMemoryTight = new AtomicBoolean();
-  final AtomicBoolean hasJustWoken = new AtomicBoolean();
+  private final AtomicLong stoodStill = new AtomicLong();
   private final GatewayCounters counters = new GatewayCounters(meters);
   private volatile long stride;
   private final AtomicLong ahead = new AtomicLong();
@@ -53,16 +53,16 @@ final class Member implements AutoCloseable {
             () -> Set.of(Wire.ZONE),
             full::contains,
             isMemoryTight::get,
-            hasJustWoken::get,
             settings,
             counters,
             () -> System.nanoTime() + ahead.addAndGet(stride));
     clients =
         DnsServer.start(
-            Wire.LOOPBACK,
+            List.of(Wire.LOOPBACK),
             Set.of(Transport.UDP, Transport.TCP),
             ServerLimits.DEFAULT,
-            gateway::handle);
+            gateway::handle,
+            () -> System.nanoTime() + stoodStill.get());
     peers =
         DnsServer.start(
             Wire.LOOPBACK, Set.of(Transport.TCP), ServerLimits.DEFAULT, gateway::handleFromPeer);
@@ -87,6 +87,11 @@ final class Member implements AutoCloseable {
   /** From now on whatever the gateway times takes so long, or longer. */
   void takesItsTime(Duration each) {
     stride = each.toNanos();
+  }
+
+  /** As its port for clients sees it. */
+  void standsStill() {
+    stoodStill.addAndGet(Duration.ofSeconds(6).toNanos());
   }
 
   void leads() {

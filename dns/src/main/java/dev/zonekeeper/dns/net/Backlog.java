@@ -1,57 +1,52 @@
 package dev.zonekeeper.dns.net;
 
-import java.time.Duration;
-
 /**
- * Tells which connections may have waited to be accepted while this process stood still: a stranger
- * can put so many before one that it is read long after that. For the thread that accepts them.
- * Times are those of {@link System#nanoTime}.
+ * Tells what may have waited in a socket while this process stood still, be it datagrams or
+ * connections: a stranger can put so many before one that it is read long after that. For the
+ * thread that reads the socket.
  */
 final class Backlog {
-  /** So many the system keeps, and one more. */
-  static final int LENGTH = 4096;
 
-  private static final long ASLEEP = Duration.ofSeconds(5).toNanos();
-  private static final int LOOK_EVERY_MILLIS = 1_000;
+  /** How long the reader waits at a time: less than a standstill, so that it looks after one. */
+  static final int PATIENCE_MILLIS = 3_000;
 
-  /** Java says that none has come, too, if the thread has had no processor before it looked. */
-  private static final int EMPTY_IN_A_ROW = 5;
+  private final Wakefulness wakefulness;
+  private final long room;
+  private int standstills;
+  private long old;
 
-  private int empty;
-  private long looked;
-  private int mayBeOld;
-
-  Backlog(long now) {
-    this.looked = now;
+  /**
+   * @param room how much the system keeps at most, in any unit
+   */
+  Backlog(Wakefulness wakefulness, long room) {
+    this.wakefulness = wakefulness;
+    this.room = room;
+    this.standstills = wakefulness.standstills();
   }
 
-  /** How long to wait for a connection before it is {@link #wasEmpty}. */
-  int patienceMillis() {
-    return mayBeOld > 0 ? 1 : LOOK_EVERY_MILLIS;
-  }
-
-  /** None has come in that time, which may have been before it stood still. */
-  void wasEmpty(long now) {
-    if (++empty >= EMPTY_IN_A_ROW) {
-      mayBeOld = 0;
+  /** If so, the reader is to look whether the socket {@link #wasEmpty}, and not to wait. */
+  boolean mayHoldOld() {
+    int now = wakefulness.standstills();
+    if (now != standstills) {
+      standstills = now;
+      old = room;
     }
-    look(now);
+    return old > 0;
   }
 
-  /** One has been accepted. */
-  boolean mayHaveWaited(long now) {
-    look(now);
-    empty = 0;
-    boolean may = mayBeOld > 0;
-    mayBeOld -= may ? 1 : 0;
+  /** Nothing was in it at some time after {@link #mayHoldOld} was asked last. */
+  void wasEmpty() {
+    old = 0;
+  }
+
+  /**
+   * One has been read.
+   *
+   * @param size what it has taken of the room, at least
+   */
+  boolean mayHaveWaited(int size) {
+    boolean may = mayHoldOld();
+    old = Math.max(0, old - size);
     return may;
-  }
-
-  private void look(long now) {
-    if (now - looked > ASLEEP) {
-      mayBeOld = LENGTH + 2;
-      empty = 0;
-    }
-    looked = now;
   }
 }

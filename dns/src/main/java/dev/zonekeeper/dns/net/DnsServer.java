@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ public final class DnsServer implements AutoCloseable {
 
   private final ServerLimits limits;
   private final Handler handler;
+  private final Wakefulness wakefulness;
   private final InFlight messages;
   private final InFlight bytes;
   private final AtomicInteger arriving = new AtomicInteger();
@@ -58,7 +60,8 @@ public final class DnsServer implements AutoCloseable {
   private volatile boolean stopping;
   private volatile boolean closed;
 
-  private DnsServer(ServerLimits limits, Handler handler) {
+  private DnsServer(ServerLimits limits, Handler handler, LongSupplier nanoTime) {
+    this.wakefulness = new Wakefulness(nanoTime);
     this.limits = limits;
     this.handler = handler;
     this.messages = new InFlight(limits.inFlight());
@@ -74,7 +77,23 @@ public final class DnsServer implements AutoCloseable {
   public static DnsServer start(
       List<InetSocketAddress> at, Set<Transport> transports, ServerLimits limits, Handler handler)
       throws IOException {
-    DnsServer server = bind(at, transports, limits, handler);
+    return start(at, transports, limits, handler, System::nanoTime);
+  }
+
+  /**
+   * The same, for tests.
+   *
+   * @param nanoTime the clock by which it {@linkplain Exchange#mayBeOld has stood still}, like
+   *     {@link System#nanoTime}
+   */
+  public static DnsServer start(
+      List<InetSocketAddress> at,
+      Set<Transport> transports,
+      ServerLimits limits,
+      Handler handler,
+      LongSupplier nanoTime)
+      throws IOException {
+    DnsServer server = bind(at, transports, limits, handler, nanoTime);
     server.tcp.forEach(TcpListener::start);
     server.udp.forEach(UdpListener::start);
     Thread.ofVirtual().name("dns-sweeper").start(server::sweepAll);
@@ -89,12 +108,16 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private static DnsServer bind(
-      List<InetSocketAddress> at, Set<Transport> transports, ServerLimits limits, Handler handler)
+      List<InetSocketAddress> at,
+      Set<Transport> transports,
+      ServerLimits limits,
+      Handler handler,
+      LongSupplier nanoTime)
       throws IOException {
     // A port that is free for TCP may not be for UDP.
     int attempts = at.getFirst().getPort() == 0 ? 10 : 1;
     while (true) {
-      DnsServer server = new DnsServer(limits, handler);
+      DnsServer server = new DnsServer(limits, handler, nanoTime);
       try {
         for (InetSocketAddress one : at) {
           server.listen(one, transports);
@@ -175,6 +198,10 @@ public final class DnsServer implements AutoCloseable {
     closeAll(tcp);
     closeAll(udp);
     connections.all().forEach(TcpClientConnection::close);
+  }
+
+  Wakefulness wakefulness() {
+    return wakefulness;
   }
 
   void happened(ServerEvent event) {
@@ -330,7 +357,7 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private InetSocketAddress bindTcp(InetSocketAddress at) throws IOException {
-    TcpListener listener = TcpListener.bind(at, this::accept);
+    TcpListener listener = TcpListener.bind(at, wakefulness, this::accept);
     tcp.add(listener);
     return listener.address();
   }
@@ -389,7 +416,11 @@ public final class DnsServer implements AutoCloseable {
     while (!closed) {
       pause(interval);
       long now = System.nanoTime();
-      connections.all().forEach(connection -> connection.sweep(now));
+      int standstills = wakefulness.standstills();
+      for (TcpClientConnection connection : connections.all()) {
+        connection.lookAfterStandstill(standstills);
+        connection.sweep(now);
+      }
     }
   }
 

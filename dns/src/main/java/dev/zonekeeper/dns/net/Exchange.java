@@ -14,8 +14,8 @@ public interface Exchange {
   boolean tcp();
 
   /**
-   * Whether the message may have come, on a connection that was not accepted yet, while this
-   * process stood still for more than 5 s.
+   * Whether this process has stood still for more than 5 s since the message may have come, however
+   * late after that it was read. Its client may have sent it elsewhere meanwhile.
    */
   default boolean mayBeOld() {
     return false;

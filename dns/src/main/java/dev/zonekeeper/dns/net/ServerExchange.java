@@ -9,8 +9,26 @@ abstract class ServerExchange implements Exchange {
   /** What is to be done after an event. */
   record Postponed(CompletionStage<?> event, Work rest) {}
 
+  private final Wakefulness wakefulness;
+  private final int standstillsBefore;
+  private final boolean mayHaveWaited;
+
   /** Written and read by the thread that has the message at the time. */
   private Postponed postponed;
+
+  /**
+   * @param mayHaveWaited whether it may have been in its socket during a standstill
+   */
+  ServerExchange(Wakefulness wakefulness, boolean mayHaveWaited) {
+    this.wakefulness = wakefulness;
+    this.standstillsBefore = wakefulness.standstills();
+    this.mayHaveWaited = mayHaveWaited || wakefulness.hasJustWoken();
+  }
+
+  @Override
+  public final boolean mayBeOld() {
+    return mayHaveWaited || wakefulness.standstills() != standstillsBefore;
+  }
 
   @Override
   public final void goOnAfter(CompletionStage<?> event, Work rest) {

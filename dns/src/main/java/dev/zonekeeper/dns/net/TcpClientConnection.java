@@ -56,6 +56,11 @@ final class TcpClientConnection implements Connections.Held {
   private volatile long readingSince;
   private volatile Object note;
   private volatile boolean leavesNothing;
+  private volatile boolean awaitsMessage;
+
+  /** The standstills of which it is known what has come during them: {@link #oldOctets}. */
+  private volatile int standstills;
+
   private int oldOctets;
   private int octetsInThisRow;
   private int handlersInThisRow;
@@ -67,6 +72,7 @@ final class TcpClientConnection implements Connections.Held {
       throws IOException {
     this.socket = socket;
     this.oldOctets = oldOctets;
+    this.standstills = server.wakefulness().standstills();
     this.server = server;
     this.limits = limits;
     this.writer = new FrameWriter(socket.getOutputStream(), server::unread, e -> over());
@@ -149,6 +155,19 @@ final class TcpClientConnection implements Connections.Held {
     }
   }
 
+  /** If nothing has come during the last standstill, what comes from now on is not old. */
+  void lookAfterStandstill(int standstillsNow) {
+    try {
+      if (standstills != standstillsNow
+          && socket.getInputStream().available() == 0
+          && awaitsMessage) {
+        standstills = standstillsNow;
+      }
+    } catch (IOException e) {
+      // Nothing more will come.
+    }
+  }
+
   /** What has come in is still answered, then the connection is closed. */
   void readNoMore() {
     end.complete(EndedBy.THIS_SIDE);
@@ -189,7 +208,9 @@ final class TcpClientConnection implements Connections.Held {
   /** Reads one message and has it handled. False: the client sends nothing more. */
   private boolean readMessage(InputStream in) throws IOException, InterruptedException {
     writer.awaitRoom(limits.unreadBytes());
+    awaitsMessage = true;
     int high = in.read();
+    awaitsMessage = false;
     if (high < 0) {
       return false;
     }
@@ -207,8 +228,7 @@ final class TcpClientConnection implements Connections.Held {
     byte[] message = receive(in, length);
     readingSince = 0;
     server.happened(ServerEvent.TCP_MESSAGE);
-    var exchange = new TcpExchange(oldOctets > 0);
-    oldOctets = Math.max(0, oldOctets - 2 - length);
+    var exchange = new TcpExchange(mayHaveWaited(2 + length, in));
     if (server.keeps(message, exchange)) {
       slots.acquire();
       handlersInThisRow++;
@@ -219,6 +239,18 @@ final class TcpClientConnection implements Connections.Held {
       giveWay();
     }
     return true;
+  }
+
+  /** Of the message that has just been read, with so many octets. */
+  private boolean mayHaveWaited(int octets, InputStream in) throws IOException {
+    int now = server.wakefulness().standstills();
+    if (standstills != now) {
+      standstills = now;
+      oldOctets = octets + in.available();
+    }
+    boolean may = oldOctets > 0;
+    oldOctets = Math.max(0, oldOctets - octets);
+    return may;
   }
 
   /**
@@ -263,15 +295,8 @@ final class TcpClientConnection implements Connections.Held {
   }
 
   private final class TcpExchange extends ServerExchange {
-    private final boolean mayBeOld;
-
-    TcpExchange(boolean mayBeOld) {
-      this.mayBeOld = mayBeOld;
-    }
-
-    @Override
-    public boolean mayBeOld() {
-      return mayBeOld;
+    TcpExchange(boolean mayHaveWaited) {
+      super(server.wakefulness(), mayHaveWaited);
     }
 
     @Override

@@ -15,6 +15,12 @@ final class TcpListener implements AutoCloseable {
   private static final Duration ACCEPT_PAUSE = Duration.ofMillis(100);
   private static final Duration ACCEPTOR_END = Duration.ofSeconds(1);
 
+  /** So many connections the system keeps, and one more. */
+  private static final int BACKLOG = 4096;
+
+  /** Java says that none has come, too, if the thread has had no processor before it looked. */
+  private static final int EMPTY_IN_A_ROW = 2;
+
   private final ServerSocket socket;
   private final Thread acceptor;
 
@@ -28,18 +34,19 @@ final class TcpListener implements AutoCloseable {
     void take(Socket connection, boolean mayHaveWaited) throws IOException;
   }
 
-  private TcpListener(ServerSocket socket, Taker taker) {
+  private TcpListener(ServerSocket socket, Backlog backlog, Taker taker) {
     this.socket = socket;
     this.acceptor =
-        Thread.ofPlatform().daemon().name("dns-accept").unstarted(() -> acceptAll(taker));
+        Thread.ofPlatform().daemon().name("dns-accept").unstarted(() -> acceptAll(backlog, taker));
   }
 
-  static TcpListener bind(InetSocketAddress at, Taker taker) throws IOException {
+  static TcpListener bind(InetSocketAddress at, Wakefulness wakefulness, Taker taker)
+      throws IOException {
     ServerSocket socket = new ServerSocket();
     try {
       socket.setReuseAddress(true);
-      socket.bind(at, Backlog.LENGTH);
-      return new TcpListener(socket, taker);
+      socket.bind(at, BACKLOG);
+      return new TcpListener(socket, new Backlog(wakefulness, BACKLOG + 2), taker);
     } catch (IOException e) {
       socket.close();
       throw e;
@@ -54,15 +61,20 @@ final class TcpListener implements AutoCloseable {
     acceptor.start();
   }
 
-  private void acceptAll(Taker taker) {
-    Backlog backlog = new Backlog(System.nanoTime());
+  private void acceptAll(Backlog backlog, Taker taker) {
+    int empty = 0;
     while (!socket.isClosed()) {
+      boolean mayHoldOld = backlog.mayHoldOld();
       try {
-        socket.setSoTimeout(backlog.patienceMillis());
+        socket.setSoTimeout(mayHoldOld ? 1 : Backlog.PATIENCE_MILLIS);
         Socket connection = socket.accept();
-        taker.take(connection, backlog.mayHaveWaited(System.nanoTime()));
+        empty = 0;
+        taker.take(connection, backlog.mayHaveWaited(1));
       } catch (SocketTimeoutException none) {
-        backlog.wasEmpty(System.nanoTime());
+        if (mayHoldOld && ++empty == EMPTY_IN_A_ROW) {
+          empty = 0;
+          backlog.wasEmpty();
+        }
       } catch (IOException e) {
         if (!socket.isClosed()) {
           log.warn("{}: a TCP connection could not be accepted: {}", address(), e.getMessage());

@@ -1,12 +1,15 @@
 package dev.zonekeeper.dns.net;
 
 import java.io.IOException;
+import java.net.DatagramPacket;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
+import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +25,19 @@ final class UdpListener implements AutoCloseable {
   private static final int MESSAGES_IN_A_ROW = 64;
   private static final Duration READER_END = Duration.ofSeconds(1);
 
+  /** The system counts so many octets for a datagram beside its own, at least. */
+  private static final int OVERHEAD = 256;
+
   private final DatagramChannel channel;
+  private final Backlog backlog;
+  private final byte[] buffer = new byte[TcpFrames.MAX_MESSAGE];
   private final DnsServer server;
   private final Thread reader;
 
-  private UdpListener(DatagramChannel channel, DnsServer server) {
+  private UdpListener(DatagramChannel channel, DnsServer server) throws IOException {
     this.channel = channel;
+    // Linux takes twice as much as it is asked for, and one datagram more.
+    this.backlog = new Backlog(server.wakefulness(), 2L * receiveBuffer() + 1);
     this.server = server;
     this.reader = Thread.ofVirtual().name("dns-udp").unstarted(this::readAll);
   }
@@ -44,6 +54,7 @@ final class UdpListener implements AutoCloseable {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, receiveBuffer);
       channel.setOption(StandardSocketOptions.SO_REUSEPORT, !first);
       channel.bind(at);
+      channel.socket().setSoTimeout(Backlog.PATIENCE_MILLIS);
       channel.setOption(StandardSocketOptions.SO_REUSEPORT, true);
       return new UdpListener(channel, server);
     } catch (IOException e) {
@@ -67,23 +78,50 @@ final class UdpListener implements AutoCloseable {
 
   @SuppressWarnings("ThreadPriorityCheck") // virtual threads share their carriers by courtesy
   private void readAll() {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(TcpFrames.MAX_MESSAGE);
     for (int count = 1; channel.isOpen(); count++) {
       try {
-        buffer.clear();
-        var from = (InetSocketAddress) channel.receive(buffer);
-        byte[] message = new byte[buffer.flip().remaining()];
-        buffer.get(message);
-        server.received(message, new UdpExchange(from));
+        if (backlog.mayHoldOld()) {
+          readWhatWaits();
+        } else {
+          awaitNext();
+        }
         if (count % MESSAGES_IN_A_ROW == 0) {
           Thread.yield();
         }
-      } catch (ClosedChannelException e) {
-        return;
+      } catch (SocketTimeoutException none) {
+        // Time to look at the backlog.
       } catch (IOException e) {
-        log.warn("UDP: a message could not be received: {}", e.getMessage());
+        if (channel.isOpen()) {
+          log.warn("UDP: a message could not be received: {}", e.getMessage());
+        }
       }
     }
+  }
+
+  private void awaitNext() throws IOException {
+    if (!channel.isBlocking()) {
+      channel.configureBlocking(true);
+    }
+    var packet = new DatagramPacket(buffer, buffer.length);
+    channel.socket().receive(packet);
+    received(packet.getSocketAddress(), packet.getLength());
+  }
+
+  private void readWhatWaits() throws IOException {
+    channel.configureBlocking(false);
+    ByteBuffer into = ByteBuffer.wrap(buffer);
+    SocketAddress from = channel.receive(into);
+    if (from == null) {
+      backlog.wasEmpty();
+    } else {
+      received(from, into.position());
+    }
+  }
+
+  private void received(SocketAddress from, int length) {
+    var exchange =
+        new UdpExchange((InetSocketAddress) from, backlog.mayHaveWaited(length + OVERHEAD));
+    server.received(Arrays.copyOf(buffer, length), exchange);
   }
 
   /** Frees the port before it returns: the system does that when the reader has let go of it. */
@@ -103,7 +141,8 @@ final class UdpListener implements AutoCloseable {
 
     private final InetSocketAddress from;
 
-    UdpExchange(InetSocketAddress from) {
+    UdpExchange(InetSocketAddress from, boolean mayHaveWaited) {
+      super(server.wakefulness(), mayHaveWaited);
       this.from = from;
     }
 

@@ -2,36 +2,44 @@ package dev.zonekeeper.dns.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BacklogTest {
-  private static final long SECOND = 1_000_000_000;
+  private final AtomicLong now = new AtomicLong();
+  private final Backlog backlog = new Backlog(new Wakefulness(now::get), 1_000);
 
-  private final Backlog backlog = new Backlog(0);
+  private void pass(int seconds) {
+    now.addAndGet(Duration.ofSeconds(seconds).toNanos());
+  }
 
   @Test
   void afterAStandstillAllAreOldUntilNoneWaitsHoweverLongThatTakes() {
-    assertThat(backlog.mayHaveWaited(4 * SECOND)).isFalse();
+    pass(4);
+    assertThat(backlog.mayHaveWaited(1)).isFalse();
 
-    assertThat(backlog.mayHaveWaited(10 * SECOND)).isTrue();
-    backlog.wasEmpty(14 * SECOND);
-    assertThat(backlog.mayHaveWaited(14 * SECOND)).as("once may be a mistake").isTrue();
-    IntStream.range(0, 5).forEach(_ -> backlog.wasEmpty(14 * SECOND));
-    assertThat(backlog.mayHaveWaited(15 * SECOND)).isFalse();
+    pass(6);
+    assertThat(backlog.mayHaveWaited(1)).isTrue();
+    pass(4);
+    assertThat(backlog.mayHaveWaited(1)).isTrue();
+    backlog.wasEmpty();
+    assertThat(backlog.mayHaveWaited(1)).isFalse();
   }
 
   @Test
   void whoNeverLetsItGetEmptyMakesNoMoreOldThanItHolds() {
-    assertThat(IntStream.range(0, 9_000).filter(_ -> backlog.mayHaveWaited(6 * SECOND)).count())
-        .isBetween(4_097L, 4_100L);
+    pass(6);
+
+    assertThat(IntStream.range(0, 900).filter(_ -> backlog.mayHaveWaited(10))).hasSize(100);
   }
 
   @Test
   void itMayHaveBeenEmptyOnlyBeforeTheStandstill() {
-    IntStream.range(0, 5).forEach(_ -> backlog.wasEmpty(0));
-    backlog.wasEmpty(6 * SECOND);
+    pass(6);
+    backlog.wasEmpty();
 
-    assertThat(backlog.mayHaveWaited(6 * SECOND)).isTrue();
+    assertThat(backlog.mayHaveWaited(1)).isTrue();
   }
 }

@@ -1,4 +1,4 @@
-package dev.zonekeeper.agent.gateway;
+package dev.zonekeeper.dns.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,10 +24,9 @@ class WakefulnessTest {
 
   @Test
   void forASecondAfterALongPauseMessagesMayBeOld() {
-    assertThat(hasJustWokenAfter(Duration.ofSeconds(9))).as("before the first look").isFalse();
-
     assertThat(hasJustWokenAfter(Duration.ofSeconds(6))).isTrue();
     assertThat(hasJustWokenAfter(Duration.ofMillis(900))).isTrue();
     assertThat(hasJustWokenAfter(Duration.ofMillis(200))).isFalse();
+    assertThat(wakefulness.standstills()).isEqualTo(1);
   }
 }
