@@ -211,6 +211,9 @@ public final class Gateway {
   private void handle(Request request, Peek.Readable readable, Exchange exchange, Origin origin)
       throws IOException, InterruptedException {
     byte[] message = request.message();
+    if (!exchange.tcp() && replies.signerOf(request).isPresent()) {
+      exchange.hasKey();
+    }
     switch (readable.opcode()) {
       case Opcode.UPDATE -> {
         counters.message(Kind.UPDATE);

@@ -39,7 +39,6 @@ public final class DnsServer implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
   private static final int SHORT = 512;
-  private static final int MAX_UDP_SOCKETS = 16;
   private static final Duration SAID_AGAIN_AFTER = Duration.ofSeconds(10);
 
   private final ServerLimits limits;
@@ -363,15 +362,9 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private InetSocketAddress bindUdp(InetSocketAddress at) throws IOException {
-    // It is kept, not closed: a program that is just being started has a copy for a moment.
-    UdpListener first = UdpListener.bind(at, true, limits.udpReceiveBuffer(), this);
-    udp.add(first);
-    InetSocketAddress address = first.address();
-    int sockets = Math.clamp(limits.udpReceiveBuffer() / first.receiveBuffer(), 1, MAX_UDP_SOCKETS);
-    while (--sockets > 0) {
-      udp.add(UdpListener.bind(address, false, limits.udpReceiveBuffer(), this));
-    }
-    return address;
+    UdpListener listener = UdpListener.bind(at, limits.udpReceiveBuffer(), this);
+    udp.add(listener);
+    return listener.address();
   }
 
   private void accept(Socket socket, boolean mayHaveWaited) throws IOException {
@@ -432,7 +425,7 @@ public final class DnsServer implements AutoCloseable {
     }
   }
 
-  private static void closeAll(List<? extends AutoCloseable> sockets) {
+  static void closeAll(List<? extends AutoCloseable> sockets) {
     for (AutoCloseable socket : sockets) {
       try {
         socket.close();

@@ -22,8 +22,15 @@ public interface Exchange {
   }
 
   /**
+   * The message is signed with a key of the cluster: no answers to strangers are to be in the way
+   * of its own. Does nothing over TCP.
+   */
+  default void hasKey() {}
+
+  /**
    * Sends the answer. Not to be called for a message that is to be dropped. It waits for nobody: a
-   * client that does not read its answers loses its connection when they are too many.
+   * client that does not read its answers loses its connection when they are too many, and a
+   * datagram for which the system has no room is dropped.
    *
    * @throws IOException the client is gone
    */

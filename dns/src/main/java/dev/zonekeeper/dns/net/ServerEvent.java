@@ -32,6 +32,8 @@ public enum ServerEvent {
   OVERLOADED,
   /** A message was dropped because it was shorter than a DNS header. */
   TOO_SHORT,
+  /** An answer over UDP was dropped because those before it had not left the system yet. */
+  ANSWER_DROPPED,
   /** A handler ended with an exception; its client got no answer, or not all of it. */
   HANDLER_FAILED
 }
