@@ -19,9 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.dns.net.ClientAddress;
+import dev.zonekeeper.dns.net.Exchange;
 import dev.zonekeeper.dns.net.ServerLimits;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -682,6 +685,45 @@ class GatewayUpdateTest {
     assertThat(rcode(answer)).isEqualTo(Rcode.SERVFAIL);
     assertThat(why(answer)).contains("stood still");
     assertThat(leader.named.received()).isEmpty();
+  }
+
+  @Test
+  void onlyWhoHasSignedIsAnsweredAsOneWithAKey() throws Exception {
+    Member leader = scene.leader(patient());
+    List<String> told = new ArrayList<>();
+    Exchange udp =
+        new Exchange() {
+          @Override
+          public ClientAddress client() {
+            return new ClientAddress(Wire.LOOPBACK.getAddress(), 1);
+          }
+
+          @Override
+          public boolean tcp() {
+            return false;
+          }
+
+          @Override
+          public void hasKey() {
+            told.add("key");
+          }
+
+          @Override
+          public void answer(byte[] message) {
+            told.add("answer");
+          }
+
+          @Override
+          public void abort() {}
+        };
+    byte[] forged = signed(update(8));
+    forged[forged.length - 10] ^= 1; // in the MAC
+
+    leader.gateway.handle(update(7).toWire(), udp);
+    leader.gateway.handle(forged, udp);
+    leader.gateway.handle(signed(update(9)), udp);
+
+    assertThat(told).containsExactly("answer", "answer", "key", "answer");
   }
 
   @Test

@@ -29,6 +29,7 @@ final class Member implements AutoCloseable {
   final FakeNamed named = new FakeNamed();
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final Set<Name> full = ConcurrentHashMap.newKeySet();
+  final Gateway gateway;
   final DnsServer clients;
   final DnsServer peers;
   final DnsServer followers;
@@ -42,7 +43,7 @@ final class Member implements AutoCloseable {
   private final AtomicLong ahead = new AtomicLong();
 
   Member(GatewaySettings settings, KeyRing keys) throws IOException {
-    Gateway gateway =
+    gateway =
         new Gateway(
             leadership,
             commits,
