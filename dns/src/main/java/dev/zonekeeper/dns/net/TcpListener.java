@@ -2,9 +2,13 @@ package dev.zonekeeper.dns.net;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,13 +22,15 @@ final class TcpListener implements AutoCloseable {
   /** So many connections the system keeps, and one more. */
   private static final int BACKLOG = 4096;
 
-  /** Java says that none has come, too, if the thread has had no processor before it looked. */
-  private static final int EMPTY_IN_A_ROW = 2;
+  private final ServerSocketChannel channel;
+  private final InetSocketAddress address;
+  private final Backlog backlog;
+  private final Taker taker;
+  private final Selector selector;
+  private final Thread acceptor =
+      Thread.ofPlatform().daemon().name("dns-accept").unstarted(this::acceptAll);
 
-  private final ServerSocket socket;
-  private final Thread acceptor;
-
-  /** What becomes of a connection; what it throws is logged. */
+  /** What becomes of a connection; it is closed if this throws. */
   interface Taker {
     /**
      * Takes it.
@@ -34,53 +40,67 @@ final class TcpListener implements AutoCloseable {
     void take(Socket connection, boolean mayHaveWaited) throws IOException;
   }
 
-  private TcpListener(ServerSocket socket, Backlog backlog, Taker taker) {
-    this.socket = socket;
-    this.acceptor =
-        Thread.ofPlatform().daemon().name("dns-accept").unstarted(() -> acceptAll(backlog, taker));
+  private TcpListener(
+      ServerSocketChannel channel, InetSocketAddress address, Backlog backlog, Taker taker)
+      throws IOException {
+    this.channel = channel;
+    this.address = address;
+    this.backlog = backlog;
+    this.taker = taker;
+    this.selector = Selector.open();
+    channel.register(selector, SelectionKey.OP_ACCEPT);
   }
 
   static TcpListener bind(InetSocketAddress at, Wakefulness wakefulness, Taker taker)
       throws IOException {
-    ServerSocket socket = new ServerSocket();
+    ServerSocketChannel channel = ServerSocketChannel.open();
     try {
-      socket.setReuseAddress(true);
-      socket.bind(at, BACKLOG);
-      return new TcpListener(socket, new Backlog(wakefulness, BACKLOG + 2), taker);
+      channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+      channel.bind(at, BACKLOG).configureBlocking(false);
+      var bound = new InetSocketAddress(at.getAddress(), channel.socket().getLocalPort());
+      return new TcpListener(channel, bound, new Backlog(wakefulness, BACKLOG + 2), taker);
     } catch (IOException e) {
-      socket.close();
+      channel.close();
       throw e;
     }
   }
 
   InetSocketAddress address() {
-    return (InetSocketAddress) socket.getLocalSocketAddress();
+    return address;
   }
 
   void start() {
     acceptor.start();
   }
 
-  private void acceptAll(Backlog backlog, Taker taker) {
-    int empty = 0;
-    while (!socket.isClosed()) {
-      boolean mayHoldOld = backlog.mayHoldOld();
+  private void acceptAll() {
+    while (channel.isOpen()) {
       try {
-        socket.setSoTimeout(mayHoldOld ? 1 : Backlog.PATIENCE_MILLIS);
-        Socket connection = socket.accept();
-        empty = 0;
-        taker.take(connection, backlog.mayHaveWaited(1));
-      } catch (SocketTimeoutException none) {
-        if (mayHoldOld && ++empty == EMPTY_IN_A_ROW) {
-          empty = 0;
-          backlog.wasEmpty();
-        }
+        acceptNext();
+      } catch (ClosedSelectorException e) {
+        return;
       } catch (IOException e) {
-        if (!socket.isClosed()) {
-          log.warn("{}: a TCP connection could not be accepted: {}", address(), e.getMessage());
+        if (channel.isOpen()) {
+          log.warn("{}: a TCP connection could not be accepted: {}", address, e.getMessage());
           DnsServer.pause(ACCEPT_PAUSE);
         }
       }
+    }
+  }
+
+  private void acceptNext() throws IOException {
+    boolean mayHoldOld = backlog.mayHoldOld();
+    SocketChannel connection = channel.accept();
+    if (connection != null) {
+      try {
+        taker.take(connection.socket(), backlog.mayHaveWaited(1));
+      } catch (IOException gone) {
+        connection.close();
+      }
+    } else if (mayHoldOld) {
+      backlog.wasEmpty();
+    } else {
+      selector.select(_ -> {}, Backlog.PATIENCE_MILLIS);
     }
   }
 
@@ -90,7 +110,9 @@ final class TcpListener implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    socket.close();
+    try (channel) {
+      selector.close();
+    }
     try {
       if (acceptor.isAlive()) {
         acceptor.join(ACCEPTOR_END);

@@ -32,6 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -406,7 +407,15 @@ class DnsServerTest {
           }
           return server.count(ServerEvent.UNREAD_CLOSED) > 0;
         });
-    await().until(() -> server.messagesInFlight() == 0);
+    // Until it reads no more of what they have sent: that takes places for a moment.
+    AtomicLong read = new AtomicLong();
+    await()
+        .atMost(LONG)
+        .during(SHORT.multipliedBy(5))
+        .until(() -> {
+          long now = server.count(ServerEvent.TCP_MESSAGE);
+          return read.getAndSet(now) == now && server.messagesInFlight() == 0;
+        });
     assertThat(exchange(tcp(server), query(1))).hasSize(60_000);
   }
 

@@ -91,6 +91,22 @@ class StandstillTest {
   }
 
   @Test
+  void soOnConnectionsThatWaitedToBeAccepted() throws Exception {
+    behind = "dns-accept";
+    try (Socket first = connection();
+        Socket second = connection()) {
+      send(first);
+      send(second);
+
+      standStill();
+
+      assertThat(List.of(handled.take(), handled.take())).allMatch(Exchange::mayBeOld);
+      send(second);
+      assertThat(handled.take().mayBeOld()).isFalse();
+    }
+  }
+
+  @Test
   void aConnectionOnWhichNothingCameMeanwhileHasNothingOld() throws Exception {
     try (Socket client = inUse()) {
       standStill();
@@ -132,9 +148,14 @@ class StandstillTest {
     return now.get();
   }
 
-  private Socket inUse() throws IOException, InterruptedException {
+  private Socket connection() throws IOException {
     var client = new Socket(server.address().getAddress(), server.address().getPort());
     client.setTcpNoDelay(true);
+    return client;
+  }
+
+  private Socket inUse() throws IOException, InterruptedException {
+    Socket client = connection();
     send(client);
     assertThat(handled.take().mayBeOld()).isFalse();
     return client;
