@@ -180,7 +180,7 @@ final class PrimaryMember
     try {
       long begun = System.nanoTime();
       try (var _ = parts.server().standstills().changeOfRole()) { // a writing holds up the pull
-        if (!follow.follower().lead(PULL_LIMIT)) {
+        if (!follow.follower().lead(PULL_LIMIT, named::isHealthy)) {
           throw new IOException("named does not have all that this member has confirmed");
         }
       }

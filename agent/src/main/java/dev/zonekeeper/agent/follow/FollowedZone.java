@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ import org.xbill.DNS.SOARecord;
  */
 final class FollowedZone implements Puller.Zone {
   private static final Logger LOG = LoggerFactory.getLogger(FollowedZone.class);
+  private static final Duration ASK_AGAIN = Duration.ofMillis(250);
 
   private static final int STEP_OCTETS = 60_000;
   private static final Duration WORD_COUNTS = Duration.ofMinutes(1);
@@ -429,10 +431,19 @@ final class FollowedZone implements Puller.Zone {
    * @return whether it came to that in time
    */
   boolean pulledAll(long deadline) throws InterruptedException {
+    return pulledAll(deadline, () -> true);
+  }
+
+  /** The same, but no longer than named answers: that is asked from time to time. */
+  boolean pulledAll(long deadline, BooleanSupplier namedAnswers) throws InterruptedException {
     lock.lock();
     try {
-      while (isUnpulled() && named.hasData(zone) && deadline - System.nanoTime() > 0) {
-        puller.await(deadline);
+      while (isUnpulled() && named.hasData(zone)) {
+        long now = System.nanoTime();
+        if (deadline - now <= 0 || !namedAnswers.getAsBoolean()) {
+          break;
+        }
+        puller.await(now + Math.min(deadline - now, ASK_AGAIN.toNanos()));
       }
       return !isUnpulled() || !named.hasData(zone);
     } finally {

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -266,13 +267,19 @@ public final class Follower {
    * This member leads: it confirms nothing until all is forgotten. Blocks until named has all that
    * it has confirmed, but for zones that are {@link #damaged}.
    *
+   * @param namedAnswers if not, it is not waited for: another member can lead sooner
    * @return whether it came to that in time, or but for the same {@link #damaged} zones as the last
    *     time: one must not keep all from being served. False, too, if some of it is lost
    */
-  public boolean lead(Duration atMost) throws InterruptedException {
+  public boolean lead(Duration atMost, BooleanSupplier namedAnswers) throws InterruptedException {
     zones.values().forEach(FollowedZone::lead);
+    long deadline = System.nanoTime() + atMost.toNanos();
+    boolean hasAll = pulledAll(deadline, namedAnswers);
+    if (!hasAll && deadline - System.nanoTime() > 0) {
+      return false; // which says nothing of any zone
+    }
     Set<Name> before = notPulled;
-    notPulled = pulledAll(atMost) ? Set.of() : damaged();
+    notPulled = hasAll ? Set.of() : damaged();
     return (notPulled.isEmpty() || notPulled.equals(before))
         && !notPulled.contains(ZoneSpec.CATALOG)
         && zones.values().stream().noneMatch(FollowedZone::hasLost);
@@ -297,10 +304,14 @@ public final class Follower {
    * @return whether it came to that in time
    */
   public boolean pulledAll(Duration atMost) throws InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
+    return pulledAll(System.nanoTime() + atMost.toNanos(), () -> true);
+  }
+
+  private boolean pulledAll(long deadline, BooleanSupplier namedAnswers)
+      throws InterruptedException {
     hurry();
     for (FollowedZone zone : zones.values()) {
-      if (!zone.pulledAll(deadline)) {
+      if (!zone.pulledAll(deadline, namedAnswers)) {
         return false;
       }
     }

@@ -241,6 +241,21 @@ class LoggedZoneTest {
     assertThat(pulled.get()).isTrue();
   }
 
+  @Test
+  void whoLeadsDoesNotWaitForANamedThatHangs() throws Exception {
+    zone.hold(changes.request(EPOCH, SERIAL, SERIAL + 1), LONG);
+    zone.lead();
+    AtomicBoolean answers = new AtomicBoolean(true);
+    long never = System.nanoTime() + Duration.ofDays(1).toNanos();
+    Future<Boolean> pulled = threads.submit(() -> zone.pulledAll(never, answers::get));
+    await().until(() -> named.notifies.get() > 0);
+
+    answers.set(false);
+
+    await().until(pulled::isDone);
+    assertThat(pulled.get()).isFalse();
+  }
+
   /** Nobody could lead for one damaged zone. */
   @Test
   void whoHasChangesOfAZoneOfWhichNamedHasNothingLeadsWithoutIt() throws Exception {
