@@ -17,6 +17,7 @@ import dev.zonekeeper.agent.gateway.GatewaySettings;
 import dev.zonekeeper.agent.gateway.Leadership;
 import dev.zonekeeper.agent.http.StatusServer;
 import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.agent.named.DeletedNames;
 import dev.zonekeeper.agent.named.Growth;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
@@ -63,6 +64,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 
@@ -209,7 +211,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             desk,
             parts.peers(),
             new Batches(
-                parts.server().unanswered().counting(updates),
+                deletedNames().counting(parts.server().unanswered().counting(updates)),
                 toNamed(),
                 parts.local(),
                 desk,
@@ -269,6 +271,26 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     return more.isPositive()
         ? usual.withTimeouts(usual.namedTimeout().plus(more), usual.forwardTimeout().plus(more))
         : usual;
+  }
+
+  private DeletedNames deletedNames() {
+    return new DeletedNames(
+        parts.server(),
+        parts.files(),
+        new DeletedNames.Zones() {
+          @Override
+          public String lifeOf(Name zone) {
+            String id = desk.idOf(zone);
+            return id.isEmpty() || !(election.now() instanceof Leadership.Here term)
+                ? ""
+                : term + id;
+          }
+
+          @Override
+          public long namesEmptied(Name zone) {
+            return desk.namesEmptied(zone);
+          }
+        });
   }
 
   private DnsPool toNamed() {

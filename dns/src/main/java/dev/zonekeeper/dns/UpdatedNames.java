@@ -2,6 +2,7 @@ package dev.zonekeeper.dns;
 
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.Name;
 
@@ -22,6 +23,22 @@ public final class UpdatedNames {
   public static int atMost(byte[] update) {
     int records = Wire.u16(update, Wire.ANSWERS_AT) + Wire.u16(update, Wire.AUTHORITY_AT);
     return Math.min(records, update.length / SMALLEST_RECORD);
+  }
+
+  /** How many {@code named} may have to make for it: one more for each label {@code *}. */
+  public static int madeAtMost(byte[] update) {
+    int names = atMost(update);
+    for (int at = Wire.HEADER + 1; at < update.length; at++) {
+      if (update[at] == '*' && update[at - 1] == 1) {
+        names++;
+      }
+    }
+    return names;
+  }
+
+  /** The first name in a message, which of an UPDATE is its zone; empty if it cannot be read. */
+  public static Optional<Name> zone(byte[] update) {
+    return Optional.ofNullable(Wire.name(update, Wire.HEADER));
   }
 
   /** Reads them from a message that {@link Peek} found readable. */

@@ -97,6 +97,16 @@ public final class Rndc {
     run("sync -clean");
   }
 
+  /** Has a primary zone refuse updates, until {@link #thaw} or the end of named. */
+  void freeze(Name zone) throws RndcException {
+    run("freeze " + argument(zone));
+  }
+
+  /** Has a frozen zone loaded, if its file is newer; it takes updates again when that is done. */
+  String thaw(Name zone) throws RndcException {
+    return run("thaw " + argument(zone));
+  }
+
   /** Has a secondary zone transferred anew, whole, whatever its serial. */
   public void retransfer(Name zone) throws RndcException {
     run("retransfer " + argument(zone));

@@ -72,6 +72,24 @@ public final class ZoneWriter {
    */
   OptionalLong tryToWrite(Name zone, Duration inLine, Duration atMost)
       throws IOException, InterruptedException {
+    return tryToWrite(zone, inLine, atMost, () -> {});
+  }
+
+  /** What is done while a zone's file has all of it. */
+  interface Afterwards {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** As {@link #write}, and the zone stands still for something more. */
+  void writeAnd(Name zone, Duration atMost, Afterwards more)
+      throws IOException, InterruptedException {
+    if (tryToWrite(zone, LOOK, atMost, more).isEmpty()) {
+      throw new IOException("named has not written " + zone);
+    }
+  }
+
+  private OptionalLong tryToWrite(Name zone, Duration inLine, Duration atMost, Afterwards more)
+      throws IOException, InterruptedException {
     try (var replacement = new Replacement(files.file(zone));
         var _ = server.standstills().writing(zone)) {
       long serial = served(zone).value();
@@ -82,6 +100,7 @@ public final class ZoneWriter {
         return OptionalLong.empty();
       }
       replacement.pause();
+      more.run();
       return OptionalLong.of(serial);
     }
   }
@@ -116,7 +135,7 @@ public final class ZoneWriter {
     return true;
   }
 
-  private ZoneSerial served(Name zone) throws IOException {
+  ZoneSerial served(Name zone) throws IOException {
     ZoneSerial served = server.serials(Set.of(zone), ANSWER_LIMIT).get(zone);
     if (served == null) {
       throw new IOException("named does not serve zone " + zone);

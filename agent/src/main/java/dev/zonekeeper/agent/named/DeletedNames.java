@@ -1,0 +1,266 @@
+package dev.zonekeeper.agent.named;
+
+import dev.zonekeeper.dns.UpdatedNames;
+import dev.zonekeeper.dns.net.Exchanger;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+
+/**
+ * Has the leader's named load a zone anew in which it keeps too many names without records. Since
+ * BIND 9.20 it keeps every name that it ever had, and passes them all to look up one before them:
+ * after 100,000 a single referral takes a thread, with all its zones, for many seconds.
+ *
+ * <p>named tells how many names it keeps, and the zone's file how many have records. The zone
+ * {@linkplain Standstills stands still} while it is written and loaded. Thread-safe.
+ */
+public final class DeletedNames {
+  private static final Logger LOG = LoggerFactory.getLogger(DeletedNames.class);
+
+  /** So many may stay in any zone, and a tenth of its names more: a large one loads for long. */
+  static final int MOST = 10_000;
+
+  /** A zone is looked at when its updates may have made so many more. */
+  private static final int BETWEEN_LOOKS = MOST / 4;
+
+  private static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final Duration LOOK_WHILE_LOADING = Duration.ofMillis(5);
+  private static final Pattern NODES = Pattern.compile("(?m)^nodes: (\\d+)$");
+  private static final Pattern FORGETS_BY_ITSELF = Pattern.compile("version: BIND 9\\.1\\d\\.");
+
+  /** What the leader knows of its zones. */
+  public interface Zones {
+
+    /** Another whenever named has loaded the zone for another term or id; empty if it has none. */
+    String lifeOf(Name zone);
+
+    /** How many names the zone has lost in that life, at most. */
+    long namesEmptied(Name zone);
+  }
+
+  /** A zone in one life. But for the atomic fields it belongs to who looks. */
+  private static final class Watched {
+    private final String life;
+    private final AtomicLong unseen = new AtomicLong();
+    private final AtomicBoolean isLookedAt = new AtomicBoolean();
+
+    /** Those in its file when they were counted; below 0 before that. */
+    private long names = -1;
+
+    private long emptiedBefore;
+
+    Watched(String life, long emptiedBefore) {
+      this.life = life;
+      this.emptiedBefore = emptiedBefore;
+    }
+  }
+
+  private final NameServer server;
+  private final ZoneFiles files;
+  private final ZoneWriter writer;
+  private final Zones zones;
+  private final Map<Name, Watched> watched = new ConcurrentHashMap<>();
+  private volatile boolean isNeeded = true;
+
+  /** For that named, and its files. */
+  public DeletedNames(NameServer server, ZoneFiles files, Zones zones) {
+    this.server = server;
+    this.files = files;
+    this.writer = new ZoneWriter(server, files);
+    this.zones = zones;
+  }
+
+  /** The same way for updates. Those that fail count, too: named may have taken them back. */
+  public Exchanger counting(Exchanger way) {
+    return (update, timeout) -> {
+      try {
+        return way.exchange(update, timeout);
+      } finally {
+        if (isNeeded) {
+          UpdatedNames.zone(update).ifPresent(zone -> count(zone, UpdatedNames.madeAtMost(update)));
+        }
+      }
+    };
+  }
+
+  private void count(Name zone, int names) {
+    String life = zones.lifeOf(zone);
+    if (life.isEmpty()) {
+      watched.remove(zone);
+      return;
+    }
+    Watched it =
+        watched.compute(
+            zone,
+            (_, known) ->
+                known != null && known.life.equals(life)
+                    ? known
+                    : new Watched(life, zones.namesEmptied(zone)));
+    it.unseen.addAndGet(names);
+    lookIfDue(zone, it);
+  }
+
+  private void lookIfDue(Name zone, Watched it) {
+    if (it.unseen.get() >= BETWEEN_LOOKS && it.isLookedAt.compareAndSet(false, true)) {
+      it.unseen.set(0);
+      // It may read a large file, which a virtual thread would do in the place of many.
+      Thread.ofPlatform()
+          .daemon()
+          .name("deleted-names")
+          .start(() -> {
+            try {
+              look(zone, it);
+            } catch (IOException e) {
+              LOG.info("zone {}: its deleted names stay for now: {}", zone, e.getMessage());
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            } finally {
+              it.isLookedAt.set(false);
+            }
+            lookIfDue(zone, it);
+          });
+    }
+  }
+
+  private void look(Name zone, Watched it) throws IOException, InterruptedException {
+    if (FORGETS_BY_ITSELF.matcher(server.rndc().status()).find()) {
+      isNeeded = false;
+      return;
+    }
+    long kept = kept(zone);
+    if (kept <= MOST) {
+      return;
+    }
+    if (it.names < 0) {
+      it.names = namesInFile(zone);
+    }
+    long left = Math.max(0, it.names - (zones.namesEmptied(zone) - it.emptiedBefore));
+    if (kept - left > mostBeside(it.names)) {
+      writer.writeAnd(
+          zone,
+          LONGEST,
+          () -> {
+            it.emptiedBefore = zones.namesEmptied(zone);
+            it.names = namesInFile(zone);
+            long deleted = kept(zone) - it.names;
+            if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
+              loadAnew(zone, LONGEST);
+              LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
+            }
+          });
+    }
+  }
+
+  private static long mostBeside(long names) {
+    return MOST + names / 10;
+  }
+
+  /** The names that named keeps of the zone, with records or without. */
+  long kept(Name zone) throws IOException {
+    Matcher nodes = NODES.matcher(server.rndc().zoneStatus(zone));
+    return nodes.find() ? Long.parseLong(nodes.group(1)) : 0;
+  }
+
+  /** As named counts them: one more for each label {@code *}. It writes a record on each line. */
+  private long namesInFile(Name zone) throws IOException {
+    long names = 0;
+    try (var in = Files.newBufferedReader(files.file(zone), StandardCharsets.ISO_8859_1)) {
+      String last = "";
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        int end = 0;
+        while (end < line.length() && line.charAt(end) > ' ') {
+          end++;
+        }
+        String owner = line.substring(0, end);
+        if (end > 0 && !owner.equalsIgnoreCase(last)) {
+          last = owner;
+          names += 1 + asterisks(owner);
+        }
+      }
+    }
+    return names;
+  }
+
+  private static int asterisks(String owner) {
+    int asterisks = owner.startsWith("*.") ? 1 : 0;
+    for (int at = owner.indexOf(".*."); at >= 0; at = owner.indexOf(".*.", at + 2)) {
+      asterisks++;
+    }
+    return asterisks;
+  }
+
+  /**
+   * To be called while the zone stands still, and its file has all of it. A named that is left with
+   * the zone frozen, or an older one, is killed: another member leads then.
+   */
+  void loadAnew(Name zone, Duration atMost) throws IOException, InterruptedException {
+    OptionalLong pid = server.pid();
+    var before = writer.served(zone);
+    files.renew(zone); // it loads no file that is older than what it has
+    try {
+      server.rndc().freeze(zone);
+    } catch (RndcException e) {
+      if (e.refused()) {
+        throw e;
+      }
+      throw kill(pid, e);
+    }
+    try {
+      thaw(zone, atMost);
+      var now = server.serials(Set.of(zone), atMost).get(zone);
+      if (now != null && !now.isAtLeast(before)) {
+        throw new IOException("it has loaded an older state of zone " + zone);
+      }
+    } catch (IOException e) {
+      throw kill(pid, e);
+    }
+  }
+
+  /** named refuses the one or the other when the zone is gone, or a secondary by now. */
+  private void thaw(Name zone, Duration atMost) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + atMost.toNanos();
+    boolean isLoading = unlessRefused(() -> server.rndc().thaw(zone)).isPresent();
+    while (unlessRefused(() -> server.rndc().zoneStatus(zone)).orElse("").contains("frozen: yes")) {
+      if (!isLoading || System.nanoTime() - deadline >= 0) {
+        throw new IOException("it does not load zone " + zone);
+      }
+      Thread.sleep(LOOK_WHILE_LOADING);
+    }
+  }
+
+  private interface Command {
+    String run() throws RndcException;
+  }
+
+  private static Optional<String> unlessRefused(Command command) throws RndcException {
+    try {
+      return Optional.of(command.run());
+    } catch (RndcException e) {
+      if (e.refused()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private IOException kill(OptionalLong pid, IOException why) {
+    if (pid.isPresent() && server.pid().equals(pid)) {
+      LOG.warn("killing named, which may take no more updates: {}", why.getMessage());
+      server.kill();
+    }
+    return why;
+  }
+}

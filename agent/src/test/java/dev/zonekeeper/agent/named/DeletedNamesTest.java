@@ -1,0 +1,150 @@
+package dev.zonekeeper.agent.named;
+
+import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
+import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.zonekeeper.dns.net.Exchanger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Update;
+import org.xbill.DNS.ZoneTransferIn;
+
+class DeletedNamesTest {
+  private static final int MANY = DeletedNames.MOST * 3 / 2;
+  private static final int AT_ONCE = 500;
+
+  @TempDir Path folder;
+  private final AtomicLong emptied = new AtomicLong();
+  private NamedFixture fixture;
+  private NameServer server;
+  private ZoneFiles files;
+  private DeletedNames deleted;
+
+  @BeforeEach
+  void open() throws Exception {
+    fixture = new NamedFixture(folder);
+    NamedSettings settings = fixture.settings("primary-0");
+    server = fixture.primary(settings);
+    files = NamedFixture.files(settings);
+    deleted =
+        new DeletedNames(
+            server,
+            files,
+            new DeletedNames.Zones() {
+              @Override
+              public String lifeOf(Name zone) {
+                return "one";
+              }
+
+              @Override
+              public long namesEmptied(Name zone) {
+                return emptied.get();
+              }
+            });
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void aZoneThatIsLoadedAnewHasItsRecordsAndItsJournalAndTakesUpdates() throws Exception {
+    NamedFixture.addHost(server, "before", fixture.userKey);
+
+    new ZoneWriter(server, files).writeAnd(ZONE, LIMIT, () -> deleted.loadAnew(ZONE, LIMIT));
+
+    assertThat(NamedFixture.addHost(server, "after", fixture.userKey)).isEqualTo(Rcode.NOERROR);
+    var ixfr = ZoneTransferIn.newIXFR(ZONE, 1, false, server.address(), server.key().tsig());
+    ixfr.run();
+    assertThat(ixfr.getIXFR()).hasSize(2);
+    assertThat(hosts()).contains("before", "after");
+  }
+
+  @Test
+  void aNamedThatIsLeftWithTheZoneFrozenIsKilled() throws Exception {
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    Files.writeString(files.file(ZONE), "no record\n", StandardOpenOption.APPEND);
+
+    assertThatIOException().isThrownBy(() -> deleted.loadAnew(ZONE, Duration.ofMillis(500)));
+
+    await().until(() -> !server.isRunning());
+  }
+
+  @Test
+  void namesThatAnUpdateAddsAndDeletesDoNotGather() throws Exception {
+    assumeItKeepsThem();
+    NamedFixture.addHost(server, "stays", fixture.userKey);
+
+    change((update, record) -> {
+      update.add(record);
+      update.delete(record);
+    });
+
+    await().atMost(LIMIT).until(() -> deleted.kept(ZONE) < DeletedNames.MOST);
+    assertThat(hosts()).contains("stays");
+  }
+
+  @Test
+  void norDoThoseThatHadRecordsForLong() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add);
+    await().atMost(LIMIT).until(() -> files.fileSize(ZONE) > DeletedNames.MOST);
+
+    change((update, record) -> {
+      update.delete(record);
+      emptied.incrementAndGet();
+    });
+
+    await().atMost(LIMIT).until(() -> deleted.kept(ZONE) < DeletedNames.MOST);
+  }
+
+  private void assumeItKeepsThem() throws IOException {
+    assumeFalse(server.rndc().status().contains("BIND 9.18."), "needs BIND 9.20");
+  }
+
+  private void change(BiConsumer<Update, Record> what) throws Exception {
+    for (int done = 0; done < MANY; done += AT_ONCE) {
+      Update update = new Update(ZONE);
+      for (int i = done; i < done + AT_ONCE; i++) {
+        what.accept(update, new TXTRecord(Name.fromString("n" + i, ZONE), DClass.IN, 60, "x"));
+      }
+      Exchanger way =
+          (message, timeout) -> {
+            try (var _ = server.standstills().change(ZONE, timeout)) {
+              assertThat(NamedFixture.send(server, update, fixture.userKey)).isZero();
+              return message;
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          };
+      deleted.counting(way).exchange(update.toWire(), LIMIT);
+    }
+  }
+
+  private List<String> hosts() throws Exception {
+    var axfr = ZoneTransferIn.newAXFR(ZONE, server.address(), server.key().tsig());
+    axfr.run();
+    return axfr.getAXFR().stream().map(record -> record.getName().getLabelString(0)).toList();
+  }
+}
