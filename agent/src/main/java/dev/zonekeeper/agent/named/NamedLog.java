@@ -146,11 +146,14 @@ public final class NamedLog {
   /**
    * The lines of each single transfer are for those who look closely; and so is what BIND 9.18 says
    * after {@code rndc sync} of a zone that follows: it tries to shorten the journal once more than
-   * it should, with a serial that is none.
+   * it should, with a serial that is none. So is its concern for a zone that is loaded anew for its
+   * {@link DeletedNames}, and has not changed.
    */
   private static Level loggedAs(Line line) {
     boolean ofATransfer = line.severity == Severity.INFO && line.category.equals(TRANSFERS_IN);
-    boolean ofNoMeaning = line.text.endsWith("dns_journal_compact failed: out of range");
+    boolean ofNoMeaning =
+        line.text.endsWith("dns_journal_compact failed: out of range")
+            || line.text.endsWith(") unchanged. zone may fail to transfer to secondaries.");
     return ofATransfer || ofNoMeaning ? Level.DEBUG : line.severity.level();
   }
 
