@@ -34,6 +34,9 @@ final class UpdatePath {
   /** So many kept answers of a key and a zone are confirmed at a time. */
   private static final int REPEATS = 8;
 
+  /** Each that waits has a seat of its key, which has some thousands. */
+  private static final int WAITING_REPEATS = 250;
+
   /** No member's name. */
   private static final String THIS_MEMBER = "";
 
@@ -97,7 +100,7 @@ final class UpdatePath {
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     this.turns = new Turns<>(most, settings.updatesOfAKey(), waiting);
-    this.repeats = new Turns<>(REPEATS, 4 * REPEATS, waiting);
+    this.repeats = new Turns<>(REPEATS, 4 * REPEATS, WAITING_REPEATS);
     this.places = new Shares<>(most * 7 / 6, most * 4 / 3, waiting, waiting, bytes);
     this.inAnyCase = new Allowances<>(most / 6);
     this.crowd = Crowd.inTwoSteps(turns, inAnyCase.beside(places));

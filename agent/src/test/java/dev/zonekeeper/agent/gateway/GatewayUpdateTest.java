@@ -622,6 +622,23 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void andFewWaitSoThatTheirKeyKeepsItsSeats() throws Exception {
+    Member leader = scene.leader(patient());
+    byte[] sent = signed(withEdns(update(7), 1232));
+    scene.tcp(leader).ask(sent);
+    leader.commits.hold();
+    for (Client client : List.of(scene.tcp(leader), scene.tcp(leader))) {
+      for (int i = 0; i < 150; i++) {
+        client.send(sent);
+      }
+    }
+    await().until(() -> leader.count("zonekeeper_gateway_retransmissions") == 300);
+    await().until(() -> leader.clients.messagesInFlight() == 8 + 250);
+
+    assertThat(why(scene.tcp(leader).ask(sent))).contains("too many copies wait");
+  }
+
+  @Test
   void whoHasNoKeyDoesNotMakeACopyOutdated() throws Exception {
     Client client = scene.udp(scene.leader(patient()));
     byte[] first = signed(update(7));
