@@ -29,6 +29,9 @@ final class Questions {
   /** And more for each octet of it: what a transfer takes. */
   private static final Duration OF_AN_OCTET = Duration.ofNanos(100);
 
+  /** Quick ones may take so many times as long: thousands that each pass deleted names add up. */
+  private static final int QUICK = 4;
+
   private final NamedZones zones;
   private final LongSupplier nanoTime;
   private final Name key;
@@ -38,7 +41,7 @@ final class Questions {
   /** In octets: all questions, and the answers so far. */
   private long cost;
 
-  /** What those have taken that were slow, or had to wait for their turn. */
+  /** What those have taken that were slow or had to wait for their turn; and a part of the rest. */
   private Duration waited = Duration.ZERO;
 
   /**
@@ -79,9 +82,7 @@ final class Questions {
     long begun = nanoTime.getAsLong();
     Optional<byte[]> answer = zones.at(key, zone, owner, type, patience);
     Duration took = Duration.ofNanos(nanoTime.getAsLong() - begun);
-    if (took.compareTo(SlowAnswers.SLOW) >= 0) {
-      waited = waited.plus(took);
-    }
+    waited = waited.plus(took.compareTo(SlowAnswers.SLOW) >= 0 ? took : took.dividedBy(QUICK));
     answer.ifPresent(octets -> cost += octets.length);
     return answer;
   }

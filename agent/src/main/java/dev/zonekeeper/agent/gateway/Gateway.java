@@ -337,13 +337,13 @@ public final class Gateway {
       }
       case Retransmissions.Again again -> {
         counters.retransmission();
-        Answer answer =
-            again.answer().orElse(origin == Origin.CLIENT ? new Answer.Sent() : SURPLUS);
+        Answer surplus = origin == Origin.CLIENT ? new Answer.Sent() : SURPLUS;
+        Answer answer = again.answer().orElse(surplus);
         if (!(answer instanceof Answer.Relayed made)) {
           yield answer;
         }
         yield again.isKept() && leader instanceof Leadership.Here here
-            ? updates.repeat(made.to(message), update, here)
+            ? updates.repeat(made.to(message), update, here, surplus)
             : made.to(message);
       }
       case Retransmissions.Outdated() -> {

@@ -28,9 +28,6 @@ final class UpdatePath {
 
   private static final Answer NO_ROOM = Answer.notTaken("too many large updates are under way");
 
-  private static final Answer TOO_MANY_COPIES =
-      Answer.notTaken("it was answered before, and too many copies wait to be answered again");
-
   /** So many kept answers of a key and a zone are confirmed at a time. */
   private static final int REPEATS = 8;
 
@@ -160,8 +157,10 @@ final class UpdatePath {
   /**
    * Gives a kept answer once more, when the members have confirmed that this one still leads: one
    * that was deposed in its sleep knows nothing of what has changed since.
+   *
+   * @param surplus the answer if too many wait for that
    */
-  Answer repeat(Answer kept, Peek.Readable update, Leadership.Here view)
+  Answer repeat(Answer kept, Peek.Readable update, Leadership.Here view, Answer surplus)
       throws NotSentException, InterruptedException {
     Turns.Work confirm =
         _ -> {
@@ -173,8 +172,7 @@ final class UpdatePath {
           }
         };
     Writer writer = new Writer(update);
-    return repeats.take(
-        writer, writer.key(), settings.namedTimeout(), confirm, () -> TOO_MANY_COPIES);
+    return repeats.take(writer, writer.key(), settings.namedTimeout(), confirm, () -> surplus);
   }
 
   private Answer apply(Request request, Writer writer, Leadership.Here view, Runnable judged)

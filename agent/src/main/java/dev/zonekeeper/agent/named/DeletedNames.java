@@ -60,6 +60,9 @@ public final class DeletedNames {
     /** Those in its file when they were counted; below 0 before that. */
     private long names = -1;
 
+    /** Those without records that named needs, as above a wildcard, at least. */
+    private long needed;
+
     private long emptiedBefore;
 
     Watched(String life, long emptiedBefore) {
@@ -147,17 +150,20 @@ public final class DeletedNames {
     if (it.names < 0) {
       it.names = namesInFile(zone);
     }
-    long left = Math.max(0, it.names - (zones.namesEmptied(zone) - it.emptiedBefore));
+    long left = Math.max(0, it.names + it.needed - (zones.namesEmptied(zone) - it.emptiedBefore));
     if (kept - left > mostBeside(it.names)) {
       writer.writeAnd(
           zone,
           LONGEST,
           () -> {
-            it.emptiedBefore = zones.namesEmptied(zone);
+            long emptied = zones.namesEmptied(zone);
+            it.needed = Math.max(0, it.needed - (emptied - it.emptiedBefore));
+            it.emptiedBefore = emptied;
             it.names = namesInFile(zone);
-            long deleted = kept(zone) - it.names;
+            long deleted = kept(zone) - it.names - it.needed;
             if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
               loadAnew(zone, LONGEST);
+              it.needed = Math.max(0, kept(zone) - it.names);
               LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
             }
           });
@@ -174,7 +180,7 @@ public final class DeletedNames {
     return nodes.find() ? Long.parseLong(nodes.group(1)) : 0;
   }
 
-  /** As named counts them: one more for each label {@code *}. It writes a record on each line. */
+  /** Those with records: named writes a record on each line. */
   private long namesInFile(Name zone) throws IOException {
     long names = 0;
     try (var in = Files.newBufferedReader(files.file(zone), StandardCharsets.ISO_8859_1)) {
@@ -187,19 +193,11 @@ public final class DeletedNames {
         String owner = line.substring(0, end);
         if (end > 0 && !owner.equalsIgnoreCase(last)) {
           last = owner;
-          names += 1 + asterisks(owner);
+          names++;
         }
       }
     }
     return names;
-  }
-
-  private static int asterisks(String owner) {
-    int asterisks = owner.startsWith("*.") ? 1 : 0;
-    for (int at = owner.indexOf(".*."); at >= 0; at = owner.indexOf(".*.", at + 2)) {
-      asterisks++;
-    }
-    return asterisks;
   }
 
   /**

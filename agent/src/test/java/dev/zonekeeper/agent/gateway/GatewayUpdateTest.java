@@ -635,7 +635,7 @@ class GatewayUpdateTest {
     await().until(() -> leader.count("zonekeeper_gateway_retransmissions") == 300);
     await().until(() -> leader.clients.messagesInFlight() == 8 + 250);
 
-    assertThat(why(scene.tcp(leader).ask(sent))).contains("too many copies wait");
+    assertThat(leader.named.received()).hasSize(1);
   }
 
   @Test

@@ -95,6 +95,12 @@ class DeletedNamesTest {
   void namesThatAnUpdateAddsAndDeletesDoNotGather() throws Exception {
     assumeItKeepsThem();
     NamedFixture.addHost(server, "stays", fixture.userKey);
+    Update likeWildcards = new Update(ZONE);
+    for (int i = 0; i < 400; i++) {
+      Name name = Name.fromString("z" + i + ".\\.*".repeat(34), ZONE);
+      likeWildcards.add(new TXTRecord(name, DClass.IN, 60, "x"));
+    }
+    assertThat(NamedFixture.send(server, likeWildcards, fixture.userKey)).isZero();
 
     change((update, record) -> {
       update.add(record);
