@@ -126,6 +126,21 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
     assertThat(questions.areTooDear()).isTrue();
   }
 
+  @Test
+  void soItIsAfterFourOfQuickOnes() throws Exception {
+    waitsOnlyForSoa = true;
+    long each = Duration.ofMillis(40).toNanos();
+    Questions questions =
+        new Questions(this, Updates.read(Updates.deleting("a")), 3, () -> now.addAndGet(each));
+
+    int asked = 0;
+    for (; asked < 1_000 && !questions.wereTooSlow(); asked++) {
+      var _ = questions.at(Name.root, Type.A);
+    }
+
+    assertThat(asked).isBetween(100, 110);
+  }
+
   private static Callable<?> question(NamedZones zones, String key) {
     Name name = Name.fromConstantString(key);
     return () -> zones.at(name, Name.root, Name.root, Type.A, Duration.ofMinutes(1));
