@@ -30,7 +30,7 @@ final class Questions {
   private static final Duration OF_AN_OCTET = Duration.ofNanos(100);
 
   /** Quick ones may take so many times as long: thousands that each pass deleted names add up. */
-  private static final int QUICK = 4;
+  private static final int QUICK = 2;
 
   private final NamedZones zones;
   private final LongSupplier nanoTime;

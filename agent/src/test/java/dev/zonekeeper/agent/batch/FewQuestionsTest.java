@@ -127,7 +127,7 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Test
-  void soItIsAfterFourOfQuickOnes() throws Exception {
+  void soItIsAfterTwoOfQuickOnes() throws Exception {
     waitsOnlyForSoa = true;
     long each = Duration.ofMillis(40).toNanos();
     Questions questions =
@@ -138,7 +138,7 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
       var _ = questions.at(Name.root, Type.A);
     }
 
-    assertThat(asked).isBetween(100, 110);
+    assertThat(asked).isBetween(50, 55);
   }
 
   private static Callable<?> question(NamedZones zones, String key) {
