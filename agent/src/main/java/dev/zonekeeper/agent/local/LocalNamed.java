@@ -283,6 +283,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
       if (rcode == Rcode.NOERROR) {
         return;
       }
+      if (rcode == Rcode.REFUSED && server.standstills().isUnderWay(zone)) {
+        throw new IOException("the zone is being loaded anew"); // no reason to give it up
+      }
       if (rcode != Rcode.NXRRSET) {
         throw new SerialRefusedException("named answers " + Rcode.string(rcode));
       }

@@ -78,6 +78,16 @@ public final class Standstills {
     }
   }
 
+  /** Whether the zone stands still now for a {@link #writing}. */
+  public boolean isUnderWay(Name zone) {
+    lock.lock();
+    try {
+      return writings.containsKey(zone);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Lets no more writings begin until this is closed, and waits for those that are under way. */
   public Turn changeOfRole() throws InterruptedException {
     lock.lock();

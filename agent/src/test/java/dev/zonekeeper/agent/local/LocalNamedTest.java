@@ -3,7 +3,9 @@ package dev.zonekeeper.agent.local;
 import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.agent.named.NamedSettings;
@@ -56,6 +58,22 @@ class LocalNamedTest {
   void close() {
     local.close();
     fixture.close();
+  }
+
+  @Test
+  void aZoneThatIsFrozenWhileItIsLoadedAnewDoesNotCountAsOneThatRefusesItsSerial()
+      throws Exception {
+    var soa = local.soa(ZONE).orElseThrow();
+    server.rndc().run("freeze " + ZONE);
+
+    try (var _ = server.standstills().writing(ZONE)) {
+      assertThatIOException()
+          .isThrownBy(() -> local.raise(ZONE, soa, 2))
+          .isNotInstanceOf(SerialRefusedException.class);
+    }
+    assertThatIOException()
+        .isThrownBy(() -> local.raise(ZONE, soa, 2))
+        .isInstanceOf(SerialRefusedException.class);
   }
 
   /** The zone begins with serial 1. */
