@@ -100,6 +100,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final BetterLeader betterLeader;
   private final DnsPool forQueries;
   private final Growth growth;
+  private final DeletedNames deletedNames;
   private final Replies replies;
   private final Gateway gateway;
   private final DnsServer peerServer;
@@ -205,13 +206,14 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     this.replies = new Replies(clientKeys::ring);
     this.growth = Growth.of(parts.server(), parts.files(), parts.settings().data(), named::zones);
     this.forQueries = toNamed();
+    this.deletedNames = deletedNames();
     this.gateway =
         new Gateway(
             election,
             desk,
             parts.peers(),
             new Batches(
-                deletedNames().counting(parts.server().unanswered().counting(updates)),
+                deletedNames.counting(parts.server().unanswered().counting(updates)),
                 toNamed(),
                 parts.local(),
                 desk,
@@ -306,6 +308,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         () ->
             named.watch(follow::isUnheeded, () -> forQueries.isInUse() || parts.local().isInUse()));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
+    threads.start("deleted-names", () -> deletedNames.run(named::zones));
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("growth-watch", growth::watch);

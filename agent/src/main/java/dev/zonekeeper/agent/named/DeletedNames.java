@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -36,6 +38,10 @@ public final class DeletedNames {
   /** A zone is looked at when its updates may have made so many more. */
   private static final int BETWEEN_LOOKS = MOST / 4;
 
+  /** Octets. A smaller journal deletes fewer than {@link #MOST} names. */
+  private static final long SMALL_JOURNAL = 16L * MOST;
+
+  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
   private static final Duration LONGEST = Duration.ofMinutes(1);
   private static final Duration LOOK_WHILE_LOADING = Duration.ofMillis(5);
   private static final Pattern NODES = Pattern.compile("(?m)^nodes: (\\d+)$");
@@ -57,7 +63,10 @@ public final class DeletedNames {
     private final AtomicLong unseen = new AtomicLong();
     private final AtomicBoolean isLookedAt = new AtomicBoolean();
 
-    /** Those in its file when they were counted; below 0 before that. */
+    /** Whether it was looked at for what named has replayed; set by the rounds alone. */
+    private boolean hadItsRound;
+
+    /** Those with records when they were counted, at least; below 0 before that. */
     private long names = -1;
 
     /** Those without records that named needs, as above a wildcard, at least. */
@@ -65,9 +74,8 @@ public final class DeletedNames {
 
     private long emptiedBefore;
 
-    Watched(String life, long emptiedBefore) {
+    Watched(String life) {
       this.life = life;
-      this.emptiedBefore = emptiedBefore;
     }
   }
 
@@ -99,43 +107,66 @@ public final class DeletedNames {
     };
   }
 
-  private void count(Name zone, int names) {
+  /**
+   * Looks once at each zone in each life, until interrupted: named keeps the names that it deletes
+   * when it replays a journal, too, and no update need follow.
+   */
+  public void run(Supplier<Set<Name>> present) throws InterruptedException {
+    Rounds.make(present, () -> round(present.get()), BETWEEN_ROUNDS);
+  }
+
+  void round(Set<Name> present) {
+    watched.keySet().retainAll(present);
+    for (Name zone : present) {
+      Watched it = isNeeded ? watched(zone) : null;
+      if (it != null && !it.hadItsRound) {
+        it.hadItsRound = true;
+        if (files.journalSize(zone) > SMALL_JOURNAL && it.isLookedAt.compareAndSet(false, true)) {
+          takeTheLook(zone, it);
+        }
+      }
+    }
+  }
+
+  /** Null while this member does not lead the zone. */
+  private Watched watched(Name zone) {
     String life = zones.lifeOf(zone);
     if (life.isEmpty()) {
       watched.remove(zone);
-      return;
+      return null;
     }
-    Watched it =
-        watched.compute(
-            zone,
-            (_, known) ->
-                known != null && known.life.equals(life)
-                    ? known
-                    : new Watched(life, zones.namesEmptied(zone)));
-    it.unseen.addAndGet(names);
-    lookIfDue(zone, it);
+    return watched.compute(
+        zone, (_, known) -> known != null && known.life.equals(life) ? known : new Watched(life));
+  }
+
+  private void count(Name zone, int names) {
+    Watched it = watched(zone);
+    if (it != null) {
+      it.unseen.addAndGet(names);
+      lookIfDue(zone, it);
+    }
   }
 
   private void lookIfDue(Name zone, Watched it) {
     if (it.unseen.get() >= BETWEEN_LOOKS && it.isLookedAt.compareAndSet(false, true)) {
       it.unseen.set(0);
       // It may read a large file, which a virtual thread would do in the place of many.
-      Thread.ofPlatform()
-          .daemon()
-          .name("deleted-names")
-          .start(() -> {
-            try {
-              look(zone, it);
-            } catch (IOException e) {
-              LOG.info("zone {}: its deleted names stay for now: {}", zone, e.getMessage());
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            } finally {
-              it.isLookedAt.set(false);
-            }
-            lookIfDue(zone, it);
-          });
+      Thread.ofPlatform().daemon().name("deleted-names").start(() -> takeTheLook(zone, it));
     }
+  }
+
+  /** For who has set {@link Watched#isLookedAt}. */
+  private void takeTheLook(Name zone, Watched it) {
+    try {
+      look(zone, it);
+    } catch (IOException e) {
+      LOG.info("zone {}: its deleted names stay for now: {}", zone, e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      it.isLookedAt.set(false);
+    }
+    lookIfDue(zone, it);
   }
 
   private void look(Name zone, Watched it) throws IOException, InterruptedException {
@@ -148,7 +179,8 @@ public final class DeletedNames {
       return;
     }
     if (it.names < 0) {
-      it.names = namesInFile(zone);
+      it.emptiedBefore = zones.namesEmptied(zone);
+      it.names = namesInFileAndJournal(zone);
     }
     long left = Math.max(0, it.names + it.needed - (zones.namesEmptied(zone) - it.emptiedBefore));
     if (kept - left > mostBeside(it.names)) {
@@ -178,6 +210,13 @@ public final class DeletedNames {
   long kept(Name zone) throws IOException {
     Matcher nodes = NODES.matcher(server.rndc().zoneStatus(zone));
     return nodes.find() ? Long.parseLong(nodes.group(1)) : 0;
+  }
+
+  /** Those with records, at least. The file last: it may be written anew meanwhile. */
+  private long namesInFileAndJournal(Name zone) throws IOException {
+    ZoneSerial saved = new ZoneSerial(files.savedSerial(zone).orElse(0));
+    int deleted = JournalChanges.namesDeleted(files.journal(zone), saved);
+    return Math.max(0, namesInFile(zone) - deleted);
   }
 
   /** Those with records: named writes a record on each line. */

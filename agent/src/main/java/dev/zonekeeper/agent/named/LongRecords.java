@@ -1,12 +1,9 @@
 package dev.zonekeeper.agent.named;
 
 import dev.zonekeeper.core.ZoneSerial;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -24,9 +21,6 @@ import java.util.OptionalLong;
 final class LongRecords {
   /** Octets. A longer one weighs as many times its length as that has KiB. */
   private static final int SHORT = 2048;
-
-  /** Of a change: its length, its number of records, the serials before and after (BIND 9.18). */
-  private static final int HEAD = 4 * Integer.BYTES;
 
   /** Octets of text, in a zone's file. */
   private static final int SHORT_LINE = 8192;
@@ -121,31 +115,18 @@ final class LongRecords {
       forget(); // named has shortened it, or begun another
       at = all.start();
     }
-    var in =
-        new DataInputStream(new BufferedInputStream(Channels.newInputStream(journal.position(at))));
-    while (at < all.end()) {
-      long octets = Integer.toUnsignedLong(in.readInt());
-      in.skipNBytes(2 * Integer.BYTES);
-      ZoneSerial to = new ZoneSerial(Integer.toUnsignedLong(in.readInt()));
-      long weight = weight(in, octets);
-      if (weight > 0) {
-        changes.add(new Change(to, weight));
+    JournalChanges unread = new JournalChanges(journal, at, all.end());
+    while (unread.nextChange()) {
+      long weight = 0;
+      while (unread.nextRecord()) {
+        long record = unread.length();
+        weight += record > SHORT ? record * record / 1024 : 0;
       }
-      at += HEAD + octets;
+      if (weight > 0) {
+        changes.add(new Change(unread.to(), weight));
+      }
     }
     read = all;
-  }
-
-  /** Of the records of one change; each has its length before it. */
-  private static long weight(DataInputStream in, long octets) throws IOException {
-    long weight = 0;
-    for (long left = octets; left > 0; ) {
-      long record = Integer.toUnsignedLong(in.readInt());
-      in.skipNBytes(record);
-      weight += record > SHORT ? record * record / 1024 : 0;
-      left -= Integer.BYTES + record;
-    }
-    return weight;
   }
 
   private void forget() {

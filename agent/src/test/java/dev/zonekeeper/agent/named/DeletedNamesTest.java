@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.net.Exchanger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,8 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,11 +129,51 @@ class DeletedNamesTest {
     await().atMost(LIMIT).until(() -> deleted.kept(ZONE) < DeletedNames.MOST);
   }
 
+  @Test
+  void norThoseThatTheJournalHadDeletedBeforeThisLife() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    change(Update::delete, UnaryOperator.identity());
+
+    deleted.round(Set.of(ZONE));
+
+    assertThat(deleted.kept(ZONE)).isLessThan(DeletedNames.MOST);
+  }
+
+  @Test
+  void theJournalTellsOfNamesThatWereDeletedAndNotOfThoseThatWereReplaced() throws Exception {
+    Record gone = new TXTRecord(Name.fromString("gone", ZONE), DClass.IN, 60, "x");
+    Record back = gone.withName(Name.fromString("back", ZONE));
+    Record replaced = gone.withName(Name.fromString("replaced", ZONE));
+    List<Record> all = List.of(gone, back, replaced);
+    send(update -> all.forEach(update::add));
+    send(update -> {
+      all.forEach(update::delete);
+      update.add(new TXTRecord(replaced.getName(), DClass.IN, 60, "y"));
+    });
+    send(update -> update.add(back));
+
+    assertThat(JournalChanges.namesDeleted(files.journal(ZONE), new ZoneSerial(1))).isOne();
+    assertThat(JournalChanges.namesDeleted(files.journal(ZONE), new ZoneSerial(3))).isZero();
+  }
+
+  private void send(Consumer<Update> what) throws Exception {
+    Update update = new Update(ZONE);
+    what.accept(update);
+    assertThat(NamedFixture.send(server, update, fixture.userKey)).isZero();
+  }
+
   private void assumeItKeepsThem() throws IOException {
     assumeFalse(server.rndc().status().contains("BIND 9.18."), "needs BIND 9.20");
   }
 
   private void change(BiConsumer<Update, Record> what) throws Exception {
+    change(what, deleted::counting);
+  }
+
+  private void change(BiConsumer<Update, Record> what, UnaryOperator<Exchanger> watched)
+      throws Exception {
     for (int done = 0; done < MANY; done += AT_ONCE) {
       Update update = new Update(ZONE);
       for (int i = done; i < done + AT_ONCE; i++) {
@@ -144,7 +188,7 @@ class DeletedNamesTest {
               throw new UncheckedIOException(e);
             }
           };
-      deleted.counting(way).exchange(update.toWire(), LIMIT);
+      watched.apply(way).exchange(update.toWire(), LIMIT);
     }
   }
 
