@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +31,6 @@ final class BetterLeader {
   /** In the answer: another whenever the agent or its named has been started again. */
   private static final String LIFE = "life";
 
-  /** Or one that dies of each takeover would get the lead for ever. */
-  private static final int MOST_LIVES = 3;
-
   private record Try(MemberId member, Name zone, String id) {}
 
   private final MemberParts parts;
@@ -41,9 +38,7 @@ final class BetterLeader {
   private final NamedKeeper named;
   private final SharedAccess store;
   private final long bornAt = System.currentTimeMillis();
-
-  /** In which lives of the other. */
-  private final Map<Try, Set<String>> tried = new HashMap<>();
+  private final Map<Try, Handovers> tried = new HashMap<>();
 
   BetterLeader(MemberParts parts, PrimaryMember member, NamedKeeper named, SharedAccess store) {
     this.parts = parts;
@@ -56,9 +51,10 @@ final class BetterLeader {
   void run() throws InterruptedException {
     while (!Thread.interrupted()) {
       Thread.sleep(LOOK_EVERY);
-      for (MemberId other : member.inSync()) {
+      Optional<Long> epoch = member.ownEpoch();
+      for (MemberId other : epoch.isPresent() ? member.inSync() : Set.<MemberId>of()) {
         try {
-          handOverIfItCan(other);
+          handOverIfItCan(other, epoch.get());
         } catch (IOException e) {
           LOG.debug("{} does not get the lead now", other, e);
         }
@@ -66,37 +62,38 @@ final class BetterLeader {
     }
   }
 
-  private void handOverIfItCan(MemberId other) throws IOException, InterruptedException {
-    List<Try> open = openWith(other);
+  private void handOverIfItCan(MemberId other, long epoch)
+      throws IOException, InterruptedException {
+    List<Try> open = openWith(other, epoch);
     for (Try one : open) {
       Map<String, String> said = ask(one);
       String life = said.getOrDefault(LIFE, "");
-      if (lives(one).contains(life)) {
+      if (tried(one).had(life, epoch)) {
         return;
       }
       if (one.id.equals(said.get(SERVES))) {
         if (store.handOver(parts.name(), other)) {
           LOG.warn("{} is to lead: it has zone {}, and this member has not", other, one.zone);
-          open.forEach(each -> tried.computeIfAbsent(each, _ -> new HashSet<>()).add(life));
+          open.forEach(each -> tried(each).asked(life, epoch));
         }
         return;
       }
     }
   }
 
-  private List<Try> openWith(MemberId other) {
+  private List<Try> openWith(MemberId other, long epoch) {
     return member.lacking().entrySet().stream()
         .filter(zone -> !other.name().equals(parts.name()))
         .filter(zone -> zone.getValue().lastHeldBy().contains(other))
         .filter(zone -> !Files.exists(parts.files().file(zone.getKey())))
         .map(zone -> new Try(other, zone.getKey(), zone.getValue().id()))
-        .filter(one -> lives(one).size() < MOST_LIVES)
-        .sorted(Comparator.comparing(tried::containsKey))
+        .filter(one -> !tried(one).areUsedUp(epoch))
+        .sorted(Comparator.comparing(one -> tried(one).hadAny(epoch)))
         .toList();
   }
 
-  private Set<String> lives(Try one) {
-    return tried.getOrDefault(one, Set.of());
+  private Handovers tried(Try one) {
+    return tried.computeIfAbsent(one, _ -> new Handovers());
   }
 
   private Map<String, String> ask(Try one) throws IOException, InterruptedException {

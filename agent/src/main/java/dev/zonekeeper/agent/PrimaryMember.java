@@ -400,6 +400,10 @@ final class PrimaryMember
     return leads() ? zones.lacking() : Map.of();
   }
 
+  Optional<Long> ownEpoch() {
+    return election.standing().ownEpoch();
+  }
+
   Wishes wishes() {
     return wishes;
   }

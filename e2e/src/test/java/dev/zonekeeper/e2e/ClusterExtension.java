@@ -76,9 +76,10 @@ final class ClusterExtension
   }
 
   private void makeWhole() {
-    if (cluster().status().whole()) {
+    if (cluster().status().whole() && !holder.hasFailed) {
       return;
     }
+    holder.hasFailed = false;
     try {
       holder.cluster.upAgain();
       holder.cluster.awaitWhole();
@@ -95,6 +96,7 @@ final class ClusterExtension
     if (thrown instanceof TestAbortedException || holder.cluster == null) {
       throw thrown;
     }
+    holder.hasFailed = true;
     Path kept =
         Path.of("target", "e2e", context.getRequiredTestClass().getSimpleName())
             .resolve(context.getRequiredTestMethod().getName())
@@ -111,6 +113,9 @@ final class ClusterExtension
   /** What the store closes when the class, or the whole run, is over. */
   private static final class Holder implements AutoCloseable {
     private LocalCluster cluster;
+
+    /** A test has, and may have left a zone that would fail those after it. */
+    private boolean hasFailed;
 
     @Override
     public void close() {
