@@ -13,8 +13,10 @@ import dev.zonekeeper.agent.named.NamedLog;
 import dev.zonekeeper.agent.named.Refused;
 import dev.zonekeeper.agent.named.Serving;
 import dev.zonekeeper.agent.named.SlowZones;
+import dev.zonekeeper.agent.named.StandbyNames;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneRole;
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -34,7 +37,7 @@ import org.xbill.DNS.Name;
  * follow, is killed first. If it was at work all the while, the next may do without a zone: {@link
  * SlowZones}.
  */
-final class NamedKeeper {
+final class NamedKeeper implements StandbyNames.Keeper {
   private static final Logger LOG = LoggerFactory.getLogger(NamedKeeper.class);
   private static final Duration PROBE_EVERY = Duration.ofMillis(250);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
@@ -86,6 +89,10 @@ final class NamedKeeper {
   private final LoadErrors errors = new LoadErrors();
   private volatile ZonePlan plan;
   private volatile Set<Name> answered;
+
+  /** See {@link Serving#respelled}; of the configuration of a secondary alone. */
+  private volatile Set<Name> respelled = Set.of();
+
   private volatile boolean healthy;
   private volatile boolean stopping;
 
@@ -122,7 +129,7 @@ final class NamedKeeper {
     server.log().onLine(errors::accept);
     server.log().onLine(this::look);
     files.quarantineDamaged();
-    server.apply(role, serving(plan));
+    server.apply(role, serving(role, plan));
     server.start();
     healthy = true;
     listener.health(true);
@@ -256,7 +263,7 @@ final class NamedKeeper {
       long begun = System.nanoTime();
       errors.forget(plan.names());
       files.quarantineDamaged();
-      server.apply(newRole, serving(plan));
+      server.apply(newRole, serving(newRole, plan));
       long told = System.nanoTime();
       Set<Name> missing = newRole == ZoneRole.PRIMARY ? awaitZones(plan.names()) : Set.of();
       LOG.info(
@@ -309,8 +316,44 @@ final class NamedKeeper {
     return missing;
   }
 
-  private Serving serving(ZonePlan of) {
-    return slow.leaveOut(of.serving());
+  private Serving serving(ZoneRole as, ZonePlan of) {
+    return slow.leaveOut(of.serving()).respelling(as == ZoneRole.SECONDARY ? respelled : Set.of());
+  }
+
+  @Override
+  public Set<Name> followed() {
+    return plan.names().stream().filter(this::follows).collect(Collectors.toSet());
+  }
+
+  private boolean follows(Name zone) {
+    return role == ZoneRole.SECONDARY && server.has(zone) && !home.markers().isSet(zone);
+  }
+
+  /** It does not wait for its turn: a change of role that has it waits for the zone. */
+  @Override
+  public boolean loadAnew(Name zone) throws IOException, InterruptedException {
+    if (!turn.tryLock()) {
+      return false;
+    }
+    Set<Name> before = respelled;
+    try {
+      if (!follows(zone)) {
+        return false;
+      }
+      Set<Name> next = new HashSet<>(before);
+      next.retainAll(plan.names());
+      if (!next.remove(zone)) {
+        next.add(zone);
+      }
+      respelled = next;
+      server.apply(role, serving(role, plan));
+      return true;
+    } catch (BadConfiguration e) {
+      respelled = before;
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      turn.unlock();
+    }
   }
 
   /**
@@ -326,7 +369,7 @@ final class NamedKeeper {
   void applyAgain() throws IOException, BadConfiguration, InterruptedException {
     turn.lock();
     try {
-      server.apply(role, serving(plan));
+      server.apply(role, serving(role, plan));
     } finally {
       turn.unlock();
     }
@@ -351,7 +394,7 @@ final class NamedKeeper {
       either.addAll(next.names());
       answered = either;
       try {
-        server.apply(role, serving(next));
+        server.apply(role, serving(role, next));
         plan = next;
         files.areServed();
       } finally {
@@ -384,7 +427,7 @@ final class NamedKeeper {
   void prepareOtherRole() throws InterruptedException {
     ZoneRole other = role == ZoneRole.PRIMARY ? ZoneRole.SECONDARY : ZoneRole.PRIMARY;
     try {
-      Map<Name, String> refused = server.prepare(other, serving(plan)).all();
+      Map<Name, String> refused = server.prepare(other, serving(other, plan)).all();
       if (!refused.isEmpty()) {
         LOG.warn("as {} named would do without what it refuses: {}", other.inWords(), refused);
       }
@@ -500,6 +543,10 @@ final class NamedKeeper {
   }
 
   private Name anyZone() {
-    return plan.serving().zones().getLast().zone();
+    return plan.serving().zones().reversed().stream()
+        .map(ZoneSpec::zone)
+        .filter(server::has)
+        .findFirst()
+        .orElse(ZoneSpec.CATALOG);
   }
 }

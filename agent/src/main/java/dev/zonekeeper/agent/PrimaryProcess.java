@@ -21,6 +21,7 @@ import dev.zonekeeper.agent.named.DeletedNames;
 import dev.zonekeeper.agent.named.Growth;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
+import dev.zonekeeper.agent.named.StandbyNames;
 import dev.zonekeeper.agent.peer.Facts;
 import dev.zonekeeper.agent.peer.OldLeaders;
 import dev.zonekeeper.agent.peer.PeerServer;
@@ -295,6 +296,13 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         });
   }
 
+  private StandbyNames standbyNames() {
+    int least = StandbyNames.LEAST_SPARE;
+    SecureRandom random = new SecureRandom();
+    return new StandbyNames(
+        parts.server(), parts.files(), named, () -> random.nextLong(least, 2L * least));
+  }
+
   private DnsPool toNamed() {
     return new DnsPool(parts.server().address(), DnsPool.Limits.NAMED, Optional.empty());
   }
@@ -309,6 +317,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             named.watch(follow::isUnheeded, () -> forQueries.isInUse() || parts.local().isInUse()));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
     threads.start("deleted-names", () -> deletedNames.run(named::zones));
+    threads.start("standby-names", standbyNames()::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("growth-watch", growth::watch);

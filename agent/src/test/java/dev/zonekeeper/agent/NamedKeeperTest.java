@@ -3,6 +3,7 @@ package dev.zonekeeper.agent;
 import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -16,12 +17,15 @@ import dev.zonekeeper.agent.named.ZoneRole;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +41,7 @@ class NamedKeeperTest implements NamedKeeper.Listener {
 
   @TempDir Path folder;
   private NamedFixture fixture;
+  private NamedSettings settings;
   private NameServer server;
   private MemberHome home;
   private NamedHealth probe;
@@ -45,7 +50,7 @@ class NamedKeeperTest implements NamedKeeper.Listener {
   @BeforeEach
   void open() throws Exception {
     fixture = new NamedFixture(folder);
-    NamedSettings settings = fixture.settings("primary-0");
+    settings = fixture.settings("primary-0");
     home = MemberHome.open("primary-0", settings.workDir(), new SecureRandom());
     server = fixture.server(settings);
     probe = new NamedHealth(server.address(), new SecureRandom());
@@ -82,6 +87,51 @@ class NamedKeeperTest implements NamedKeeper.Listener {
   }
 
   @Test
+  void aZoneThatGoesIsInDoubtUntilNamedHasSaidSo() throws Exception {
+    Name next = Name.fromString("next", ZONE);
+    Serving serving =
+        new Serving(fixture.members, List.of(new ZoneSpec(next, List.of(), List.of())), List.of());
+    signal("STOP");
+    var change =
+        new FutureTask<>(
+            () -> keeper.serve(new ZonePlan(serving, Map.of(next, ZoneSpec.FIRST), Map.of())));
+    Thread.startVirtualThread(change);
+
+    await().atMost(LIMIT).until(server::isReconfiguring);
+    for (Name zone : List.of(ZONE, next)) {
+      assertThat(server.has(zone)).isFalse();
+      assertThatIOException().isThrownBy(() -> server.has(zone, Duration.ZERO));
+    }
+
+    signal("CONT");
+    change.get();
+    assertThat(server.has(ZONE, Duration.ZERO)).isFalse();
+    assertThat(server.has(next, Duration.ZERO)).isTrue();
+  }
+
+  @Test
+  void aSecondaryZoneIsLoadedAnewAsOftenAsItIsAskedForButNoPrimaryOne() throws Exception {
+    for (int serial = 2; serial <= 3; serial++) {
+      keeper.awaitZones(Set.of(ZONE));
+      Path file = NamedFixture.files(settings).file(ZONE);
+      Files.writeString(
+          file, "$TTL 60\n@ SOA ns host %d 3600 60 604800 60\n@ NS ns.other.\n".formatted(serial));
+
+      assertThat(keeper.loadAnew(ZONE)).isTrue();
+
+      keeper.awaitZones(Set.of(ZONE));
+      assertThat(NamedFixture.serial(server, ZONE)).hasValue(serial);
+    }
+    keeper.become(ZoneRole.PRIMARY);
+    assertThat(keeper.loadAnew(ZONE)).isFalse();
+  }
+
+  private void signal(String name) throws Exception {
+    String command = "kill -%s %d".formatted(name, server.pid().orElseThrow());
+    assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
+  }
+
+  @Test
   void oneThatHasAnsweredAllGoesOn() throws Exception {
     long first = server.pid().orElseThrow();
     server.unanswered().counting((update, _) -> update).exchange(new byte[0], LIMIT);
@@ -101,7 +151,7 @@ class NamedKeeperTest implements NamedKeeper.Listener {
     assertThat(probe.probe(ZONE, LIMIT)).isInstanceOf(NamedHealth.Alive.class);
     assertThat(server.pid()).hasValue(first);
 
-    assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + first).start().waitFor()).isZero();
+    signal("STOP");
     await().atMost(LIMIT).until(() -> server.ignoresUpdates(ZONE, MOMENT));
     keeper.killIfStuck(ZONE, MOMENT);
 

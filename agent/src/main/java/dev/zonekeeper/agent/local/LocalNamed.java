@@ -108,6 +108,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public Optional<SOARecord> soa(Name zone) throws IOException, InterruptedException {
+    if (!server.has(zone, ANSWER_LIMIT)) {
+      return Optional.empty();
+    }
     Message query = Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN));
     query.getHeader().unsetFlag(Flags.RD);
     query.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL); // long names need it

@@ -44,8 +44,6 @@ public final class DeletedNames {
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
   private static final Duration LONGEST = Duration.ofMinutes(1);
   private static final Duration LOOK_WHILE_LOADING = Duration.ofMillis(5);
-  private static final Pattern NODES = Pattern.compile("(?m)^nodes: (\\d+)$");
-  private static final Pattern FORGETS_BY_ITSELF = Pattern.compile("version: BIND 9\\.1\\d\\.");
 
   /** What the leader knows of its zones. */
   public interface Zones {
@@ -82,15 +80,16 @@ public final class DeletedNames {
   private final NameServer server;
   private final ZoneFiles files;
   private final ZoneWriter writer;
+  private final NameCounts counts;
   private final Zones zones;
   private final Map<Name, Watched> watched = new ConcurrentHashMap<>();
-  private volatile boolean isNeeded = true;
 
   /** For that named, and its files. */
   public DeletedNames(NameServer server, ZoneFiles files, Zones zones) {
     this.server = server;
     this.files = files;
     this.writer = new ZoneWriter(server, files);
+    this.counts = new NameCounts(server, files);
     this.zones = zones;
   }
 
@@ -100,7 +99,7 @@ public final class DeletedNames {
       try {
         return way.exchange(update, timeout);
       } finally {
-        if (isNeeded) {
+        if (counts.mayDiffer()) {
           UpdatedNames.zone(update).ifPresent(zone -> count(zone, UpdatedNames.madeAtMost(update)));
         }
       }
@@ -118,7 +117,7 @@ public final class DeletedNames {
   void round(Set<Name> present) {
     watched.keySet().retainAll(present);
     for (Name zone : present) {
-      Watched it = isNeeded ? watched(zone) : null;
+      Watched it = counts.mayDiffer() ? watched(zone) : null;
       if (it != null && !it.hadItsRound) {
         it.hadItsRound = true;
         if (files.journalSize(zone) > SMALL_JOURNAL && it.isLookedAt.compareAndSet(false, true)) {
@@ -170,11 +169,7 @@ public final class DeletedNames {
   }
 
   private void look(Name zone, Watched it) throws IOException, InterruptedException {
-    if (FORGETS_BY_ITSELF.matcher(server.rndc().status()).find()) {
-      isNeeded = false;
-      return;
-    }
-    long kept = kept(zone);
+    long kept = counts.differ() ? counts.kept(zone) : 0;
     if (kept <= MOST) {
       return;
     }
@@ -191,11 +186,11 @@ public final class DeletedNames {
             long emptied = zones.namesEmptied(zone);
             it.needed = Math.max(0, it.needed - (emptied - it.emptiedBefore));
             it.emptiedBefore = emptied;
-            it.names = namesInFile(zone);
-            long deleted = kept(zone) - it.names - it.needed;
+            it.names = counts.inFile(zone);
+            long deleted = counts.kept(zone) - it.names - it.needed;
             if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
               loadAnew(zone, LONGEST);
-              it.needed = Math.max(0, kept(zone) - it.names);
+              it.needed = Math.max(0, counts.kept(zone) - it.names);
               LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
             }
           });
@@ -206,37 +201,11 @@ public final class DeletedNames {
     return MOST + names / 10;
   }
 
-  /** The names that named keeps of the zone, with records or without. */
-  long kept(Name zone) throws IOException {
-    Matcher nodes = NODES.matcher(server.rndc().zoneStatus(zone));
-    return nodes.find() ? Long.parseLong(nodes.group(1)) : 0;
-  }
-
   /** Those with records, at least. The file last: it may be written anew meanwhile. */
   private long namesInFileAndJournal(Name zone) throws IOException {
     ZoneSerial saved = new ZoneSerial(files.savedSerial(zone).orElse(0));
     int deleted = JournalChanges.namesDeleted(files.journal(zone), saved);
-    return Math.max(0, namesInFile(zone) - deleted);
-  }
-
-  /** Those with records: named writes a record on each line. */
-  private long namesInFile(Name zone) throws IOException {
-    long names = 0;
-    try (var in = Files.newBufferedReader(files.file(zone), StandardCharsets.ISO_8859_1)) {
-      String last = "";
-      for (String line = in.readLine(); line != null; line = in.readLine()) {
-        int end = 0;
-        while (end < line.length() && line.charAt(end) > ' ') {
-          end++;
-        }
-        String owner = line.substring(0, end);
-        if (end > 0 && !owner.equalsIgnoreCase(last)) {
-          last = owner;
-          names++;
-        }
-      }
-    }
-    return names;
+    return Math.max(0, counts.inFile(zone) - deleted);
   }
 
   /**

@@ -77,6 +77,8 @@ public final class NameServer implements AutoCloseable {
 
   private volatile Optional<ConfigStore.Checked> installed = Optional.empty();
 
+  private volatile ConfiguredZones configured = ConfiguredZones.of(Set.of());
+
   /** Zones that take no updates whatever the role. */
   private volatile Set<Name> staticZones = Set.of();
 
@@ -169,7 +171,9 @@ public final class NameServer implements AutoCloseable {
   public void apply(ZoneRole role, Serving what)
       throws BadConfiguration, IOException, InterruptedException {
     turn.lockInterruptibly();
+    ConfiguredZones afterwards = configured;
     try {
+      configured = configured.or(names(what)); // first, so that no question is still on its way
       ConfigStore.Checked wanted = configuration.check(role, what, () -> false);
       staticZones =
           what.zones().stream()
@@ -181,6 +185,7 @@ public final class NameServer implements AutoCloseable {
         return;
       }
       keys = what.keys().size();
+      configured = configured.or(zonesOf(wanted));
       configuration.keepOld();
       configuration.install(wanted);
       installed = Optional.of(wanted);
@@ -198,10 +203,56 @@ public final class NameServer implements AutoCloseable {
       if (running) {
         reconfigure(wanted);
       }
+      afterwards = ConfiguredZones.of(zonesOf(wanted));
       configuration.dropUnusedKeys(wanted);
+    } catch (RndcException e) {
+      afterwards = configured; // it may have either
+      throw e;
     } finally {
+      configured = afterwards;
       turn.unlock();
     }
+  }
+
+  private static Set<Name> names(Serving what) {
+    return what.zones().stream().map(ZoneSpec::zone).collect(Collectors.toSet());
+  }
+
+  private static Set<Name> zonesOf(ConfigStore.Checked configuration) {
+    Set<Name> zones = new HashSet<>(names(configuration.what()));
+    zones.removeAll(configuration.refused().zones().keySet());
+    return zones;
+  }
+
+  /**
+   * Whether named has the zone in its configuration, and is not about to lose it. It must be asked
+   * about no other: the zone above would answer, and a referral there can take it minutes (BIND
+   * 9.20 passes all deleted names for each name server).
+   */
+  public boolean has(Name zone) {
+    return configured.surely().contains(zone);
+  }
+
+  /**
+   * The same, but false only if it is certain that named has not.
+   *
+   * @throws IOException it is still being given the zone, or relieved of it, after that time
+   */
+  public boolean has(Name zone, Duration within) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + within.toNanos();
+    ConfiguredZones now = configured;
+    for (Duration pause = FIRST_PAUSE; now.isInDoubt(zone); pause = longer(pause)) {
+      if (System.nanoTime() - deadline >= 0) {
+        throw new IOException("named has not said yet whether it has zone " + zone);
+      }
+      Thread.sleep(pause);
+      now = configured;
+    }
+    return now.surely().contains(zone);
+  }
+
+  private static Duration longer(Duration pause) {
+    return pause.multipliedBy(2).compareTo(LAST_PAUSE) < 0 ? pause.multipliedBy(2) : LAST_PAUSE;
   }
 
   private void reconfigure(ConfigStore.Checked wanted) throws BadConfiguration, IOException {
@@ -278,6 +329,7 @@ public final class NameServer implements AutoCloseable {
               .exit()
               .thenAccept(reason -> exitListeners.forEach(listener -> listener.accept(reason)));
       active = installed.map(ConfigStore.Checked::digest);
+      configured = installed.map(NameServer::zonesOf).map(ConfiguredZones::of).orElse(configured);
       logsQueries = installed.filter(ConfigStore.Checked::logsQueries).isPresent();
       LOG.info("named runs, pid {}", process.pid());
     } finally {
@@ -430,8 +482,7 @@ public final class NameServer implements AutoCloseable {
       }
       if (!waiting.isEmpty()) {
         Thread.sleep(pause);
-        pause =
-            pause.multipliedBy(2).compareTo(LAST_PAUSE) < 0 ? pause.multipliedBy(2) : LAST_PAUSE;
+        pause = longer(pause);
       }
     }
     return waiting;
@@ -439,7 +490,7 @@ public final class NameServer implements AutoCloseable {
 
   private Set<Name> notReady(ZoneRole role, Set<Name> zones, Duration within) throws IOException {
     Set<Name> waiting = new HashSet<>(zones);
-    waiting.removeAll(readiness.serials(zones, within).keySet());
+    waiting.removeAll(serials(zones, within).keySet());
     Optional<Name> one =
         zones.stream()
             .filter(zone -> !waiting.contains(zone) && !staticZones.contains(zone))
@@ -456,7 +507,7 @@ public final class NameServer implements AutoCloseable {
    * @return without those of zones that it does not serve, or does not tell in time
    */
   public Map<Name, ZoneSerial> serials(Collection<Name> zones, Duration within) throws IOException {
-    return readiness.serials(zones, within);
+    return readiness.serials(zones, this::has, within);
   }
 
   /** The programs that belong to this named. */

@@ -70,7 +70,7 @@ public final class NamedConf {
     Set<Name> usual = usualTransferKeys(zones);
     options(out, settings, role, what, usual);
     for (ZoneSpec zone : zones) {
-      zone(out, settings, role, what.members(), zone, usual);
+      zone(out, settings, role, what, zone, usual);
     }
     return out.toString();
   }
@@ -338,11 +338,13 @@ public final class NamedConf {
       StringBuilder out,
       NamedSettings settings,
       ZoneRole role,
-      ClusterKeys members,
+      Serving what,
       ZoneSpec spec,
       Set<Name> usualTransferKeys) {
+    ClusterKeys members = what.members();
+    String way = what.respelled().contains(spec.zone()) ? "./" : "";
     out.append("zone ").append(quoted(spec.zone())).append(" {\n");
-    line(out, "file \"" + ZoneFiles.relative(spec.zone(), spec.id()) + "\"");
+    line(out, "file \"" + way + ZoneFiles.relative(spec.zone(), spec.id()) + "\"");
     switch (role) {
       case PRIMARY -> {
         line(out, "type primary");

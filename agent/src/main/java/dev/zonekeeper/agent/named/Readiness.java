@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.DNSInput;
 import org.xbill.DNS.Flags;
@@ -67,8 +68,10 @@ final class Readiness {
   /**
    * The serials of those zones that named serves now. For the others it answers without authority,
    * with SERVFAIL while it loads them, or not in time.
+   *
+   * @param mayBeAsked about a zone, at the moment when its turn has come
    */
-  Map<Name, ZoneSerial> serials(Collection<Name> zones, Duration within) throws IOException {
+  Map<Name, ZoneSerial> serials(Collection<Name> zones, Predicate<Name> mayBeAsked, Duration within) throws IOException {
     Map<Name, ZoneSerial> serials = new HashMap<>();
     Queue<Name> toAsk = new ArrayDeque<>(zones);
     Map<Integer, Name> asked = new HashMap<>();
@@ -77,6 +80,9 @@ final class Readiness {
       while (!toAsk.isEmpty() || !asked.isEmpty()) {
         while (!toAsk.isEmpty() && asked.size() < IN_FLIGHT) {
           Name zone = toAsk.remove();
+          if (!mayBeAsked.test(zone)) {
+            continue;
+          }
           id = (id + 1) & 0xffff;
           asked.put(id, zone);
           Message query = query(id, zone, Type.SOA, DClass.IN);
@@ -84,6 +90,9 @@ final class Readiness {
             query.setTSIG(key.tsig());
           }
           connection.send(query.toWire(65535));
+        }
+        if (asked.isEmpty()) {
+          break;
         }
         byte[] bytes = connection.receiveBytes();
         Header answer = new Header(bytes);

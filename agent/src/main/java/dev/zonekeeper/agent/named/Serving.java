@@ -7,6 +7,8 @@ import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.xbill.DNS.Name;
 
 /**
  * What a named serves, in either role.
@@ -16,22 +18,41 @@ import java.util.Optional;
  * @param keys those that clients sign with
  * @param queryLog whether it logs each query; empty for no
  * @param options how it answers clients, where they reach it
+ * @param respelled zones whose file is named in a second way: named loads a zone anew when the way
+ *     changes, and a secondary zone by no other means
  */
 public record Serving(
     ClusterKeys members,
     List<ZoneSpec> zones,
     List<TsigKey> keys,
     Optional<QueryLog> queryLog,
-    AnswerOptions options) {
+    AnswerOptions options,
+    Set<Name> respelled) {
 
   /** Takes copies of the lists. */
   public Serving {
     zones = List.copyOf(zones);
     keys = List.copyOf(keys);
+    respelled = Set.copyOf(respelled);
+  }
+
+  /** With all files named in the first way. */
+  public Serving(
+      ClusterKeys members,
+      List<ZoneSpec> zones,
+      List<TsigKey> keys,
+      Optional<QueryLog> queryLog,
+      AnswerOptions options) {
+    this(members, zones, keys, queryLog, options, Set.of());
   }
 
   /** Without a log of queries and options. */
   public Serving(ClusterKeys members, List<ZoneSpec> zones, List<TsigKey> keys) {
     this(members, zones, keys, Optional.empty(), AnswerOptions.NONE);
+  }
+
+  /** The same, with the files of these zones, and of no others, named in the second way. */
+  public Serving respelling(Set<Name> names) {
+    return new Serving(members, zones, keys, queryLog, options, names);
   }
 }

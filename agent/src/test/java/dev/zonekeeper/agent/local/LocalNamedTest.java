@@ -76,6 +76,15 @@ class LocalNamedTest {
         .isInstanceOf(SerialRefusedException.class);
   }
 
+  @Test
+  void namedIsNotAskedAboutAZoneThatItHasNot() throws Exception {
+    Name below = Name.fromString("below", ZONE);
+    server.stop(LIMIT); // so that a question would fail
+
+    assertThat(local.soa(below)).isEmpty();
+    assertThatIOException().isThrownBy(() -> local.soa(ZONE));
+  }
+
   /** The zone begins with serial 1. */
   @ParameterizedTest
   @ValueSource(longs = {2, 1L << 31, (1L << 31) + 1, (1L << 31) + 2, 0xFFFF_FFFFL, 0})

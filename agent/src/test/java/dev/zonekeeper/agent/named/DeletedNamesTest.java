@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -111,7 +114,7 @@ class DeletedNamesTest {
       update.delete(record);
     });
 
-    await().atMost(LIMIT).until(() -> deleted.kept(ZONE) < DeletedNames.MOST);
+    await().atMost(LIMIT).until(() -> new NameCounts(server, files).kept(ZONE) < DeletedNames.MOST);
     assertThat(hosts()).contains("stays");
   }
 
@@ -126,7 +129,7 @@ class DeletedNamesTest {
       emptied.incrementAndGet();
     });
 
-    await().atMost(LIMIT).until(() -> deleted.kept(ZONE) < DeletedNames.MOST);
+    await().atMost(LIMIT).until(() -> new NameCounts(server, files).kept(ZONE) < DeletedNames.MOST);
   }
 
   @Test
@@ -138,7 +141,38 @@ class DeletedNamesTest {
 
     deleted.round(Set.of(ZONE));
 
-    assertThat(deleted.kept(ZONE)).isLessThan(DeletedNames.MOST);
+    assertThat(new NameCounts(server, files).kept(ZONE)).isLessThan(DeletedNames.MOST);
+  }
+
+  /** The named here is a primary, which has other means. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStandbyLoadsAZoneAnewThatHasLostItsNamesAndNoneThatHasGrown(boolean hasLostThem)
+      throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    if (hasLostThem) {
+      change(Update::delete, UnaryOperator.identity());
+    }
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    List<Name> loaded = new ArrayList<>();
+    var keeper =
+        new StandbyNames.Keeper() {
+          @Override
+          public Set<Name> followed() {
+            return Set.of(ZONE);
+          }
+
+          @Override
+          public boolean loadAnew(Name zone) {
+            assertThat(server.standstills().isUnderWay(zone)).isTrue();
+            return loaded.add(zone);
+          }
+        };
+
+    new StandbyNames(server, files, keeper, () -> DeletedNames.MOST).round(Set.of(ZONE));
+
+    assertThat(loaded).hasSize(hasLostThem ? 1 : 0);
   }
 
   @Test
