@@ -71,7 +71,8 @@ final class Readiness {
    *
    * @param mayBeAsked about a zone, at the moment when its turn has come
    */
-  Map<Name, ZoneSerial> serials(Collection<Name> zones, Predicate<Name> mayBeAsked, Duration within) throws IOException {
+  Map<Name, ZoneSerial> serials(Collection<Name> zones, Predicate<Name> mayBeAsked, Duration within)
+      throws IOException {
     Map<Name, ZoneSerial> serials = new HashMap<>();
     Queue<Name> toAsk = new ArrayDeque<>(zones);
     Map<Integer, Name> asked = new HashMap<>();

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -102,8 +101,7 @@ public final class StandbyNames {
     }
   }
 
-  private void look(Name zone, Watched it)
-      throws IOException, InterruptedException {
+  private void look(Name zone, Watched it) throws IOException, InterruptedException {
     long kept = counts.differ() ? counts.kept(zone) : 0;
     if (it.areTooMany(kept)) {
       it.needed = Math.max(it.needed, counts.inFile(zone));
