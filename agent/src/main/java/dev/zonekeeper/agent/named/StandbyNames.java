@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +14,7 @@ import org.xbill.DNS.Name;
 /**
  * Has a standby's named load a zone anew before the {@linkplain NameCounts names that it keeps}
  * take its memory. No client asks it, so it may keep far more than {@linkplain DeletedNames the
- * leader's}. The zone {@linkplain Standstills stands still} while it is written and loaded.
+ * leader's}. The zone {@linkplain Standstills stands still} while it is written.
  */
 public final class StandbyNames {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyNames.class);
@@ -26,6 +27,12 @@ public final class StandbyNames {
 
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
   private static final Duration LONGEST = Duration.ofMinutes(1);
+
+  /**
+   * named may have the zone twice for a moment, and the old one must get no change. It stands still
+   * no longer than this for it: a takeover would wait.
+   */
+  private static final Duration OLD_ONE_GOES = Duration.ofMillis(500);
 
   /** Who gives named its configuration. */
   public interface Keeper {
@@ -106,19 +113,39 @@ public final class StandbyNames {
     if (it.areTooMany(kept)) {
       it.needed = Math.max(it.needed, counts.inFile(zone));
     }
-    if (it.areTooMany(kept)) {
-      new ZoneWriter(server, files).writeAnd(zone, LONGEST, () -> loadAnew(zone, it, kept));
-    }
-  }
-
-  /** The zone stands still until it is loaded: named may have the old one for a moment yet. */
-  private void loadAnew(Name zone, Watched it, long kept) throws IOException, InterruptedException {
-    files.renew(zone); // named would take it for expired
-    if (keeper.loadAnew(zone)
-        && server.zonesReady(ZoneRole.SECONDARY, Set.of(zone), LONGEST).isEmpty()) {
+    if (it.areTooMany(kept) && loadAnew(zone) && awaitLoaded(zone)) {
       it.needed = counts.kept(zone);
       it.spare = spares.getAsLong();
       LOG.info("zone {}: loaded anew, without {} deleted names", zone, kept - it.needed);
     }
+  }
+
+  /** Whether named has been told to. */
+  private boolean loadAnew(Name zone) throws IOException, InterruptedException {
+    AtomicBoolean isTold = new AtomicBoolean();
+    new ZoneWriter(server, files)
+        .writeAnd(
+            zone,
+            LONGEST,
+            () -> {
+              files.renew(zone); // named would take it for expired
+              isTold.set(keeper.loadAnew(zone));
+              isLoaded(zone, OLD_ONE_GOES);
+            });
+    return isTold.get();
+  }
+
+  private boolean awaitLoaded(Name zone) throws InterruptedException {
+    long deadline = System.nanoTime() + LONGEST.toNanos();
+    while (!isLoaded(zone, OLD_ONE_GOES)) {
+      if (!zones().contains(zone) || System.nanoTime() - deadline >= 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean isLoaded(Name zone, Duration within) throws InterruptedException {
+    return server.zonesReady(ZoneRole.SECONDARY, Set.of(zone), within).isEmpty();
   }
 }

@@ -156,6 +156,34 @@ class DeletedNamesTest {
     }
     new ZoneWriter(server, files).write(ZONE, LIMIT);
     List<Name> loaded = new ArrayList<>();
+
+    standby(
+            zone -> {
+              assertThat(server.standstills().isUnderWay(zone)).isTrue();
+              loaded.add(zone);
+            })
+        .round(Set.of(ZONE));
+
+    assertThat(loaded).hasSize(hasLostThem ? 1 : 0);
+  }
+
+  /** A takeover waits for zones that stand still. */
+  @Test
+  void aZoneThatAStandbyDoesNotGetLoadedDoesNotStandStillForIt() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    change(Update::delete, UnaryOperator.identity());
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    StandbyNames names = standby(_ -> server.kill());
+    Thread round = Thread.startVirtualThread(() -> names.round(Set.of(ZONE)));
+
+    await().atMost(LIMIT).until(() -> !server.isRunning());
+
+    await().atMost(LIMIT).until(() -> !server.standstills().isUnderWay(ZONE));
+    round.interrupt();
+  }
+
+  private StandbyNames standby(Consumer<Name> loadAnew) {
     var keeper =
         new StandbyNames.Keeper() {
           @Override
@@ -165,14 +193,11 @@ class DeletedNamesTest {
 
           @Override
           public boolean loadAnew(Name zone) {
-            assertThat(server.standstills().isUnderWay(zone)).isTrue();
-            return loaded.add(zone);
+            loadAnew.accept(zone);
+            return true;
           }
         };
-
-    new StandbyNames(server, files, keeper, () -> DeletedNames.MOST).round(Set.of(ZONE));
-
-    assertThat(loaded).hasSize(hasLostThem ? 1 : 0);
+    return new StandbyNames(server, files, keeper, () -> DeletedNames.MOST);
   }
 
   @Test
