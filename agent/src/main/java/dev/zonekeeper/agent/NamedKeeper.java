@@ -325,8 +325,12 @@ final class NamedKeeper implements StandbyNames.Keeper {
     return plan.names().stream().filter(this::follows).collect(Collectors.toSet());
   }
 
+  /** Not the catalog: who takes over must be able to read it at any moment. */
   private boolean follows(Name zone) {
-    return role == ZoneRole.SECONDARY && server.has(zone) && !home.markers().isSet(zone);
+    return role == ZoneRole.SECONDARY
+        && !zone.equals(ZoneSpec.CATALOG)
+        && server.has(zone)
+        && !home.markers().isSet(zone);
   }
 
   /** It does not wait for its turn: a change of role that has it waits for the zone. */

@@ -90,7 +90,8 @@ public final class Replies {
   }
 
   /**
-   * Whether a request has a SIG(0) record (RFC 2931) whose signer has the name of one of our keys.
+   * Whether a request has a SIG(0) record (RFC 2931) whose signer has the name of one of our keys,
+   * or may have: BIND follows pointers that we do not.
    *
    * @param request at least a header
    */
@@ -99,7 +100,9 @@ public final class Replies {
     while (record.next()) {
       if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
         Name signer = Wire.name(request, record.dataAt() + SIGNER_AT);
-        if (signer != null && keys.get().find(signer).isPresent()) {
+        if (signer == null
+            ? record.dataLength() > SIGNER_AT
+            : keys.get().find(signer).isPresent()) {
           return true;
         }
       }

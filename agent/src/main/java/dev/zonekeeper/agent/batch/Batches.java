@@ -98,7 +98,7 @@ public final class Batches implements Updates {
     this.rewrites = rewrites;
     this.standstills = standstills;
     this.replies = new Replies(keys, clock);
-    this.strangers = new Strangers(strangers, commits, replies);
+    this.strangers = new Strangers(strangers, commits, standstills, replies);
     this.rights = rights;
     this.safeguards =
         new Safeguards(

@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DeletedRecords;
 import dev.zonekeeper.dns.ExtendedError;
@@ -38,15 +39,17 @@ public final class Strangers implements Updates {
 
   private final Exchanger named;
   private final Commits commits;
+  private final Standstills standstills;
   private final Replies replies;
   private final Semaphore places = new Semaphore(AT_NAMED);
 
   /**
    * @param named a way that others do not need: named may be silent about some of this
    */
-  public Strangers(Exchanger named, Commits commits, Replies replies) {
+  public Strangers(Exchanger named, Commits commits, Standstills standstills, Replies replies) {
     this.named = named;
     this.commits = commits;
+    this.standstills = standstills;
     this.replies = replies;
   }
 
@@ -71,15 +74,18 @@ public final class Strangers implements Updates {
       return refusal.get();
     }
     try (var batch = new Batch(commits, seen.name(), UpdatedNames.in(message), List.of(progress))) {
-      byte[] answer = batch.send(() -> toNamed(message, timeout));
+      byte[] answer = batch.send(() -> toNamed(batch, message, timeout));
       batch.isJudged();
       batch.commit(JoinedUpdate.isApplied(answer));
       return answer;
     }
   }
 
-  private byte[] toNamed(byte[] message, Duration timeout)
+  private byte[] toNamed(Batch batch, byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
+    // It waits, for named might refuse it. Nothing waits for it: anybody could make that last.
+    standstills.change(batch.zone(), timeout).close();
+    batch.failIfOvertaken();
     if (!places.tryAcquire()) {
       throw new NotSentException("named has enough to do with what no key of ours has signed");
     }

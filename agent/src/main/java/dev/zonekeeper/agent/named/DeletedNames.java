@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
@@ -113,7 +114,7 @@ public final class DeletedNames {
   void round(Set<Name> present) {
     watched.keySet().retainAll(present);
     for (Name zone : present) {
-      Watched it = counts.mayDiffer() ? watched(zone) : null;
+      Watched it = counts.mayDiffer() && !zone.equals(ZoneSpec.CATALOG) ? watched(zone) : null;
       if (it != null && !it.hadItsRound) {
         it.hadItsRound = true;
         if (files.journalSize(zone) > SMALL_JOURNAL && it.isLookedAt.compareAndSet(false, true)) {
@@ -205,13 +206,12 @@ public final class DeletedNames {
   }
 
   /**
-   * To be called while the zone stands still, and its file has all of it. A named that is left with
-   * the zone frozen, or an older one, is killed: another member leads then.
+   * named loads the file alone then, without the journal. So that has to be whole when the zone is
+   * frozen: that it stands still does not keep every update away. A named that is left with the
+   * zone frozen, or an older one, is killed: another member leads then.
    */
   void loadAnew(Name zone, Duration atMost) throws IOException, InterruptedException {
     OptionalLong pid = server.pid();
-    var before = writer.served(zone);
-    files.renew(zone); // it loads no file that is older than what it has
     try {
       server.rndc().freeze(zone);
     } catch (RndcException e) {
@@ -221,13 +221,24 @@ public final class DeletedNames {
       throw kill(pid, e);
     }
     try {
+      ZoneSerial before = writer.writeFrozen(zone, atMost);
+      files.renew(zone); // it loads no file that is older than what it has
       thaw(zone, atMost);
       var now = server.serials(Set.of(zone), atMost).get(zone);
       if (now != null && !now.isAtLeast(before)) {
         throw new IOException("it has loaded an older state of zone " + zone);
       }
     } catch (IOException e) {
-      throw kill(pid, e);
+      throw isGone(zone) ? e : kill(pid, e);
+    }
+  }
+
+  /** A zone that is removed meanwhile leaves nothing frozen. */
+  private boolean isGone(Name zone) throws InterruptedException {
+    try {
+      return !server.has(zone, LONGEST);
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -105,6 +105,20 @@ public final class ZoneWriter {
     }
   }
 
+  /**
+   * Blocks until the file of a zone that named has just frozen has all of it. An update that named
+   * took before may be applied after, but not after the next command that pauses all its threads,
+   * as the request for a writing does. So the serial is asked for only then.
+   */
+  ZoneSerial writeFrozen(Name zone, Duration atMost) throws IOException, InterruptedException {
+    ask(zone);
+    ZoneSerial last = served(zone);
+    if (!await(zone, last.value(), LOOK, atMost)) {
+      throw new IOException("named has not written " + zone);
+    }
+    return last;
+  }
+
   /** named refuses while the zone waits for its turn to be written, which is as good. */
   private void ask(Name zone) throws IOException {
     try {

@@ -9,6 +9,7 @@ import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -86,6 +87,23 @@ class SafeguardedBatchesTest extends WithBatches {
 
     assertThat(rcode).isEqualTo(has ? Rcode.REFUSED : Rcode.NOERROR);
     assertThat(sent).hasSize(has ? 0 : 1);
+  }
+
+  /** named follows a pointer into the header, where there are zeros that end a name. */
+  @Test
+  void nor_if_its_signer_cannot_be_read() throws Exception {
+    byte[] data = new byte[18 + 2 + 64];
+    data[18] = (byte) 0xc0;
+    data[19] = 4;
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(Updates.name("a"), Type.TXT, 60, "text");
+    byte[] bare = update.toWire();
+    ByteBuffer message = ByteBuffer.allocate(bare.length + 11 + data.length).put(bare);
+    message.put((byte) 0).putShort((short) Type.SIG).putShort((short) DClass.ANY).putInt(0);
+    message.putShort((short) data.length).put(data).putShort(10, (short) 1);
+
+    assertThat(read(commit(message.array())).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
   }
 
   /** named has read of the rights before the agent counts on that. */

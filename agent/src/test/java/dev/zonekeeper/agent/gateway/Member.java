@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.agent.batch.Strangers;
+import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.KeyRing;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.net.DnsPool;
@@ -76,7 +77,7 @@ final class Member implements AutoCloseable {
 
   /** Each update goes as it is, and at once. */
   private Updates oneByOne(DnsPool toNamed) {
-    return new Strangers(toNamed, commits, new Replies(KeyRing.of(List.of())));
+    return new Strangers(toNamed, commits, new Standstills(), new Replies(KeyRing.of(List.of())));
   }
 
   /** Makes another member known to this one. */

@@ -18,6 +18,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -86,6 +90,40 @@ class DeletedNamesTest {
     ixfr.run();
     assertThat(ixfr.getIXFR()).hasSize(2);
     assertThat(hosts()).contains("before", "after");
+  }
+
+  /** Those signed with SIG(0), the raise of a serial, and one that named had not answered. */
+  @Test
+  void noUpdateIsLostThatComesThoughTheZoneStandsStill() throws Exception {
+    assumeItKeepsThem();
+    Set<String> taken = ConcurrentHashMap.newKeySet();
+    AtomicBoolean goesOn = new AtomicBoolean(true);
+    List<Future<?>> clients = new ArrayList<>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (String client : List.of("a", "b", "c", "d")) {
+        clients.add(
+            threads.submit(() -> {
+              for (int i = 0; goesOn.get(); i++) {
+                if (NamedFixture.addHost(server, client + i, fixture.userKey) == Rcode.NOERROR) {
+                  taken.add(client + i);
+                }
+              }
+              return null;
+            }));
+      }
+      try {
+        for (int i = 0; i < 20; i++) {
+          int before = taken.size();
+          await().atMost(LIMIT).until(() -> taken.size() > before);
+          deleted.loadAnew(ZONE, LIMIT);
+        }
+      } finally {
+        goesOn.set(false);
+      }
+    }
+
+    assertThat(clients).allMatch(client -> client.state() == Future.State.SUCCESS);
+    assertThat(hosts()).containsAll(taken);
   }
 
   @Test
