@@ -147,7 +147,9 @@ final class StaticZonesTest {
         %s IN A 192.0.2.1
         """
             .formatted(serial, host));
-    run("dnssec-signzone -n 1 -S -z -P -e now+%d -o %s %s".formatted(valid.toSeconds(), zone, file));
+    run(
+        "dnssec-signzone -n 1 -S -z -P -e now+%d -o %s %s"
+            .formatted(valid.toSeconds(), zone, file));
     return file + ".signed";
   }
 
