@@ -94,15 +94,16 @@ public final class Replies {
    * or may have: BIND follows pointers that we do not.
    *
    * @param request at least a header
+   * @param alsoAKey the name of one that no client has
    */
-  public boolean hasSig0InTheNameOfAKey(byte[] request) {
+  public boolean hasSig0InTheNameOfAKey(byte[] request, Name alsoAKey) {
     RecordCursor record = new RecordCursor(request);
     while (record.next()) {
       if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
         Name signer = Wire.name(request, record.dataAt() + SIGNER_AT);
         if (signer == null
             ? record.dataLength() > SIGNER_AT
-            : keys.get().find(signer).isPresent()) {
+            : signer.equals(alsoAKey) || keys.get().find(signer).isPresent()) {
           return true;
         }
       }

@@ -89,6 +89,21 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(sent).hasSize(has ? 0 : 1);
   }
 
+  /** Who may change the root zone can add a KEY record of that name. */
+  @Test
+  void nor_if_that_is_the_key_of_the_agent() throws Exception {
+    Name signer = Name.fromString("Zonekeeper-RNDC.");
+    Update update = new Update(NamedFixture.ZONE);
+    update.add(Updates.name("a"), Type.TXT, 60, "text");
+    Instant now = Instant.now();
+    update.addRecord(
+        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, signer, new byte[64]),
+        Section.ADDITIONAL);
+
+    assertThat(read(commit(update.toWire())).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
+  }
+
   /** named follows a pointer into the header, where there are zeros that end a name. */
   @Test
   void nor_if_its_signer_cannot_be_read() throws Exception {
