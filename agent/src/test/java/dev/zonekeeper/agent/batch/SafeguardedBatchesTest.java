@@ -76,14 +76,8 @@ class SafeguardedBatchesTest extends WithBatches {
   @ValueSource(booleans = {true, false})
   void sig0_reaches_named_unless_its_signer_has_the_name_of_a_key(boolean has) throws Exception {
     Name signer = has ? Updates.KEY.name() : Updates.name("host");
-    Update update = new Update(NamedFixture.ZONE);
-    update.add(Updates.name("a"), Type.TXT, 60, "text");
-    Instant now = Instant.now();
-    update.addRecord(
-        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, signer, new byte[64]),
-        Section.ADDITIONAL);
 
-    int rcode = read(commit(update.toWire())).getRcode();
+    int rcode = read(commit(withSig0(signer))).getRcode();
 
     assertThat(rcode).isEqualTo(has ? Rcode.REFUSED : Rcode.NOERROR);
     assertThat(sent).hasSize(has ? 0 : 1);
@@ -93,15 +87,19 @@ class SafeguardedBatchesTest extends WithBatches {
   @Test
   void nor_if_that_is_the_key_of_the_agent() throws Exception {
     Name signer = Name.fromString("Zonekeeper-RNDC.");
+
+    assertThat(read(commit(withSig0(signer))).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
+  }
+
+  private static byte[] withSig0(Name signer) throws Exception {
     Update update = new Update(NamedFixture.ZONE);
     update.add(Updates.name("a"), Type.TXT, 60, "text");
     Instant now = Instant.now();
     update.addRecord(
         new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, signer, new byte[64]),
         Section.ADDITIONAL);
-
-    assertThat(read(commit(update.toWire())).getRcode()).isEqualTo(Rcode.REFUSED);
-    assertThat(sent).isEmpty();
+    return update.toWire();
   }
 
   /** named follows a pointer into the header, where there are zeros that end a name. */
