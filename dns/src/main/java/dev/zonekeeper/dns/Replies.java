@@ -25,9 +25,6 @@ public final class Replies {
 
   private static final int MAX_TEXT = 120; // octets
 
-  /** In the data of a SIG record (RFC 2535 section 4.1). */
-  private static final int SIGNER_AT = 18;
-
   private final Supplier<KeyRing> keys;
   private final Clock clock;
 
@@ -87,28 +84,6 @@ public final class Replies {
             && HmacAlgorithm.mayHaveMade(wrong.tsig())
         ? Optional.of("key " + wrong.tsig().key() + ": " + wrong.error())
         : Optional.empty();
-  }
-
-  /**
-   * Whether a request has a SIG(0) record (RFC 2931) whose signer has the name of one of our keys,
-   * or may have: BIND follows pointers that we do not.
-   *
-   * @param request at least a header
-   * @param alsoAKey the name of one that no client has
-   */
-  public boolean hasSig0InTheNameOfAKey(byte[] request, Name alsoAKey) {
-    RecordCursor record = new RecordCursor(request);
-    while (record.next()) {
-      if (record.section() == RecordCursor.ADDITIONAL && record.type() == Type.SIG) {
-        Name signer = Wire.name(request, record.dataAt() + SIGNER_AT);
-        if (signer == null
-            ? record.dataLength() > SIGNER_AT
-            : signer.equals(alsoAKey) || keys.get().find(signer).isPresent()) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   /** NOTAUTH and what is wrong with the signature, just as {@code named} says it. */

@@ -29,16 +29,15 @@ public final class Request {
     return TsigRr.of(message).map(TsigRr::key);
   }
 
-  /**
-   * Whether it ends in a SIG(0) record (RFC 2931), right or wrong. It must have a header at least.
-   */
+  /** Whether it has a SIG(0) record (RFC 2931), right or wrong. It must have a header at least. */
   public boolean hasSig0() {
     RecordCursor record = new RecordCursor(message);
     while (record.next()) {
-      if (record.section() == RecordCursor.ADDITIONAL && record.isLastInMessage()) {
-        return record.type() == Type.SIG
-            && record.dataLength() >= 2
-            && Wire.u16(message, record.dataAt()) == 0; // the type covered
+      if (record.section() == RecordCursor.ADDITIONAL
+          && record.type() == Type.SIG
+          && record.dataLength() >= 2
+          && Wire.u16(message, record.dataAt()) == 0) { // the type covered
+        return true;
       }
     }
     return false;

@@ -3,7 +3,6 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
-import dev.zonekeeper.agent.named.NamedConf;
 import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DeletedRecords;
@@ -20,8 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import org.xbill.DNS.Name;
-import org.xbill.DNS.Rcode;
 
 /**
  * The way of updates whose signature, if any, only {@code named} can judge: each goes as it is and
@@ -34,13 +31,6 @@ public final class Strangers implements Updates {
   /** Beside the zone's queue it could meet a record that came after named had looked. */
   private static final ExtendedError DELETION_NEEDS_A_KEY =
       new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
-
-  /** named grants by name alone: who can add a KEY record would have the rights of that key. */
-  private static final ExtendedError SIGNER_IS_A_KEY =
-      new ExtendedError(ExtendedError.PROHIBITED, "its SIG(0) signer has the name of a TSIG key");
-
-  /** It has all rights in every zone. */
-  private static final Name AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
 
   private final Exchanger named;
   private final Commits commits;
@@ -67,9 +57,6 @@ public final class Strangers implements Updates {
     byte[] message = ClientUpdate.withoutTail(request.message());
     if (!(Peek.of(message) instanceof Peek.Readable seen) || seen.touchesSoa()) {
       throw new NotSentException("the serial that it sets cannot be made one of the cluster's");
-    }
-    if (replies.hasSig0InTheNameOfAKey(message, AGENT)) {
-      return replies.error(message, Rcode.REFUSED, SIGNER_IS_A_KEY);
     }
     Optional<byte[]> refusal =
         DeletedRecords.areJudgedByWhatIsThere(message)

@@ -40,8 +40,8 @@ import org.xbill.DNS.Type;
  *   <li>UPDATE: {@link UpdatePath}; one that was answered is not applied again ({@link
  *       Retransmissions}); one for a static zone is REFUSED.
  *   <li>AXFR and IXFR: {@link TransferPath}. Other queries: {@link QueryPath}.
- *   <li>NOTIFY: REFUSED. Other opcodes: NOTIMP. What is not a message: FORMERR. Answers, and what
- *       has not even a header: dropped.
+ *   <li>NOTIFY, and all that is signed with SIG(0): REFUSED. Other opcodes: NOTIMP. What is not a
+ *       message: FORMERR. Answers, and what has not even a header: dropped.
  * </ul>
  *
  * <p>Where the gateway itself answers SERVFAIL, an Extended DNS Error (RFC 8914) says why, if the
@@ -67,6 +67,12 @@ public final class Gateway {
    * has written since it looked.
    */
   private static final String CATALOG_IS_OURS = "only the cluster changes its catalog";
+
+  /**
+   * named grants by name alone: who can add a KEY record under the name of a key would have its
+   * rights. And only named can verify it, so no limit of a key would hold.
+   */
+  private static final String NO_SIG0 = "SIG(0) is not taken here: sign with a TSIG key";
 
   /** It cannot get another serial then. */
   private static final String SOA_UNREADABLE =
@@ -199,6 +205,10 @@ public final class Gateway {
           malformed(message, exchange, "the message does not parse, or has a TTL above 2147483647");
       case Peek.Readable _ when PointerChains.areTooLong(message) ->
           malformed(message, exchange, "more than 127 compression pointers lead to each other");
+      case Peek.Readable _ when request.hasSig0() -> {
+        counters.message(Kind.OTHER);
+        refuse(message, exchange, Rcode.REFUSED, ExtendedError.NOT_SUPPORTED, NO_SIG0);
+      }
       case Peek.Readable readable -> handle(request, readable, exchange, origin);
     }
   }
@@ -319,15 +329,15 @@ public final class Gateway {
     Peek.Readable update = arrival.update();
     Origin origin = arrival.origin();
     byte[] message = request.message();
-    Optional<Retransmissions.Key> key = identity(request, update);
-    if (key.isEmpty()) {
+    if (update.tsigKey().isEmpty()) { // it changes nothing, and is judged anew each time
       return updates.take(arrival, _ -> true, () -> {});
     }
+    var key = Retransmissions.Key.of(message);
     Leadership.View leader = leadership.now();
     long[] names = UpdatedNames.digests(message);
     String zone = zoneId(update, leader);
     return switch (retransmissions.arrived(
-        key.get(), zone, update.tsigKey(), names, leader, origin != Origin.CLIENT)) {
+        key, zone, update.tsigKey().get(), names, leader, origin != Origin.CLIENT)) {
       case Retransmissions.First first -> {
         try (var ending =
             new Ending(answer -> remember(first, request, update, answer), first::abandon)) {
@@ -356,12 +366,8 @@ public final class Gateway {
   private void remember(
       Retransmissions.First first, Request request, Peek.Readable update, Answer answer) {
     if (mayHaveChanged(answer)) {
-      // named says NOERROR to anybody who deletes what is not there.
-      boolean isSigned = update.tsigKey().isPresent();
-      first.answered(answer, isSigned ? UpdatedNames.digestsOfChanged(request.message()) : NONE);
-      if (isSigned) {
-        oldVersions.changed(update.name(), request.message());
-      }
+      first.answered(answer, UpdatedNames.digestsOfChanged(request.message()));
+      oldVersions.changed(update.name(), request.message());
     } else if (replies.signerOf(request).isPresent()) {
       first.answered(answer, NONE);
     } else {
@@ -380,16 +386,6 @@ public final class Gateway {
       case Answer.Failed failed -> failed.effect() == Answer.Effect.UNKNOWN;
       case Answer.Sent _, Answer.Later _ -> false;
     };
-  }
-
-  /** None without a signature: that changes nothing, and is judged anew each time. */
-  private static Optional<Retransmissions.Key> identity(Request request, Peek.Readable update) {
-    if (update.tsigKey().isPresent()) {
-      return Optional.of(Retransmissions.Key.ofTsig(request.message()));
-    }
-    return request.hasSig0()
-        ? Optional.of(Retransmissions.Key.ofSig0(request.message()))
-        : Optional.empty();
   }
 
   private void query(Request request, Peek.Readable query, Exchange exchange, Origin origin)

@@ -21,7 +21,7 @@ public final class GatewayCounters {
     UPDATE,
     QUERY,
     TRANSFER,
-    /** NOTIFY and opcodes nobody serves. */
+    /** NOTIFY, opcodes nobody serves, and what is signed with SIG(0). */
     OTHER,
     /** A header, and no message behind it. */
     MALFORMED,

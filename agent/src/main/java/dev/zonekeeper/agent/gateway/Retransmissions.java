@@ -60,24 +60,15 @@ final class Retransmissions {
   record Key(long high, long low) {
     private static final MessageDigest SHA_256 = sha256();
 
-    /** For a message with SIG(0), which covers the ID: these bytes, through whichever member. */
-    static Key ofSig0(byte[] message) {
-      return digest(message, 0);
-    }
-
     /**
      * For a message with a TSIG, which has the client's ID and the time: these bytes, whichever
      * member they come through. Proxies on the way give messages other IDs.
      */
-    static Key ofTsig(byte[] message) {
-      return digest(message, 2);
-    }
-
-    private static Key digest(byte[] message, int from) {
+    static Key of(byte[] message) {
       try {
         // A copy costs less than a search among the security providers.
         MessageDigest sha = (MessageDigest) SHA_256.clone();
-        sha.update(message, from, message.length - from);
+        sha.update(message, 2, message.length - 2);
         ByteBuffer digest = ByteBuffer.wrap(sha.digest());
         return new Key(digest.getLong(), digest.getLong());
       } catch (CloneNotSupportedException e) {
@@ -108,8 +99,8 @@ final class Retransmissions {
     /** The id of its zone when a leader was asked last. */
     private String zone;
 
-    /** The key that it says it is signed with; none for SIG(0). */
-    private Optional<Name> signer;
+    /** The key that it says it is signed with. */
+    private Name signer;
 
     private boolean isLarge;
 
@@ -139,8 +130,7 @@ final class Retransmissions {
 
     private boolean isForgotten;
 
-    private First(
-        Key key, String zone, Optional<Name> signer, long[] names, Leadership.View leader) {
+    private First(Key key, String zone, Name signer, long[] names, Leadership.View leader) {
       this.key = key;
       this.zone = zone;
       this.signer = signer;
@@ -287,11 +277,11 @@ final class Retransmissions {
 
   /** What the names of one signer's answers take. */
   private static final class Share {
-    private final Optional<Name> signer;
+    private final Name signer;
     private int answers;
     private long octets;
 
-    Share(Optional<Name> signer) {
+    Share(Name signer) {
       this.signer = signer;
     }
   }
@@ -316,7 +306,7 @@ final class Retransmissions {
   private final ArrayDeque<First> kept = new ArrayDeque<>();
   private long keptBytes;
 
-  private final Map<Optional<Name>, Share> shares = new HashMap<>();
+  private final Map<Name, Share> shares = new HashMap<>();
 
   /**
    * @param keep how long an answer is kept
@@ -341,12 +331,7 @@ final class Retransmissions {
    * @param isFromPeer whether another member has passed it on
    */
   synchronized Arrival arrived(
-      Key key,
-      String zone,
-      Optional<Name> signer,
-      long[] names,
-      Leadership.View leader,
-      boolean isFromPeer) {
+      Key key, String zone, Name signer, long[] names, Leadership.View leader, boolean isFromPeer) {
     dropOld();
     First known = byKey.get(key);
     if (known != null && known.isDone) {

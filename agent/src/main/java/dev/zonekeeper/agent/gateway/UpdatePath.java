@@ -143,7 +143,7 @@ final class UpdatePath {
                 _ ->
                     arrival.mayBeOld().getAsBoolean()
                         ? MAY_BE_OLD
-                        : relay.forward(request.message(), writer, leader);
+                        : relay.forward(request.message(), leader);
             return inTurn(new To<>(view.member(), writer), hold.get(), forward);
           }
 

@@ -1,6 +1,5 @@
 package dev.zonekeeper.agent.gateway;
 
-import dev.zonekeeper.agent.gateway.UpdatePath.Writer;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -23,16 +22,11 @@ final class UpdateRelay {
    *
    * @throws NotSentException nothing has happened: try again
    */
-  Answer forward(byte[] message, Writer writer, DnsPool leader)
-      throws NotSentException, InterruptedException {
+  Answer forward(byte[] message, DnsPool leader) throws NotSentException, InterruptedException {
     counters.forwarded();
     byte[] answer;
     try {
-      // SIG(0) covers the ID; TSIG has a copy of it.
-      answer =
-          writer.key().isPresent()
-              ? leader.relay(message, timeout)
-              : leader.exchange(message, timeout);
+      answer = leader.relay(message, timeout);
     } catch (OutcomeUnknownException e) {
       return Answer.unknown(
           ExtendedError.NETWORK_ERROR,

@@ -9,7 +9,6 @@ import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,10 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
-import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
-import org.xbill.DNS.SIGRecord;
-import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
@@ -68,54 +64,6 @@ class SafeguardedBatchesTest extends WithBatches {
 
     assertThat(answer.getRcode()).isEqualTo(Rcode.NOTAUTH);
     assertThat(answer.getTSIG().getError()).isEqualTo(error);
-    assertThat(sent).isEmpty();
-  }
-
-  /** BIND 9.20 would take it for that key's, if somebody has added a KEY record of that name. */
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void sig0_reaches_named_unless_its_signer_has_the_name_of_a_key(boolean has) throws Exception {
-    Name signer = has ? Updates.KEY.name() : Updates.name("host");
-
-    int rcode = read(commit(withSig0(signer))).getRcode();
-
-    assertThat(rcode).isEqualTo(has ? Rcode.REFUSED : Rcode.NOERROR);
-    assertThat(sent).hasSize(has ? 0 : 1);
-  }
-
-  /** Who may change the root zone can add a KEY record of that name. */
-  @Test
-  void nor_if_that_is_the_key_of_the_agent() throws Exception {
-    Name signer = Name.fromString("Zonekeeper-RNDC.");
-
-    assertThat(read(commit(withSig0(signer))).getRcode()).isEqualTo(Rcode.REFUSED);
-    assertThat(sent).isEmpty();
-  }
-
-  private static byte[] withSig0(Name signer) throws Exception {
-    Update update = new Update(NamedFixture.ZONE);
-    update.add(Updates.name("a"), Type.TXT, 60, "text");
-    Instant now = Instant.now();
-    update.addRecord(
-        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, signer, new byte[64]),
-        Section.ADDITIONAL);
-    return update.toWire();
-  }
-
-  /** named follows a pointer into the header, where there are zeros that end a name. */
-  @Test
-  void nor_if_its_signer_cannot_be_read() throws Exception {
-    byte[] data = new byte[18 + 2 + 64];
-    data[18] = (byte) 0xc0;
-    data[19] = 4;
-    Update update = new Update(NamedFixture.ZONE);
-    update.add(Updates.name("a"), Type.TXT, 60, "text");
-    byte[] bare = update.toWire();
-    ByteBuffer message = ByteBuffer.allocate(bare.length + 11 + data.length).put(bare);
-    message.put((byte) 0).putShort((short) Type.SIG).putShort((short) DClass.ANY).putInt(0);
-    message.putShort((short) data.length).put(data).putShort(10, (short) 1);
-
-    assertThat(read(commit(message.array())).getRcode()).isEqualTo(Rcode.REFUSED);
     assertThat(sent).isEmpty();
   }
 

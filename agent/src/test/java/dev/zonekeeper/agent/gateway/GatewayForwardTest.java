@@ -19,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -335,20 +337,21 @@ class GatewayForwardTest {
     assertThat(leader.named.received()).hasSize(1);
   }
 
-  @Test
-  void soAreThoseWithSig0() throws Exception {
+  /**
+   * BIND 9.20 would give it the rights of a key, if somebody has added a KEY record of that name.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {0, Type.A, Type.AXFR})
+  void whatIsSignedWithSig0IsRefused(int asksFor) throws Exception {
     Member leader = scene.leader(patient());
-    Message update = update(7);
-    Instant now = Instant.now();
-    update.addRecord(
-        new SIGRecord(Name.root, DClass.ANY, 0, 0, 13, 0, now, now, 1, Wire.ZONE, new byte[64]),
-        Section.ADDITIONAL);
+    Message message = asksFor == 0 ? update(7) : Wire.query(7, Wire.ZONE, asksFor);
+    Wire.withEdns(message, 1232).addRecord(sigOver(0), Section.ADDITIONAL);
 
-    scene.udp(scene.standby(patient(), leader)).ask(update.toWire());
-    byte[] second = scene.udp(leader).ask(update.toWire());
+    byte[] answer = scene.tcp(leader).ask(message.toWire());
 
-    assertThat(rcode(second)).isEqualTo(Rcode.NOERROR);
-    assertThat(leader.named.received()).hasSize(1);
+    assertThat(rcode(answer)).isEqualTo(Rcode.REFUSED);
+    assertThat(why(answer)).contains("SIG(0)");
+    assertThat(leader.named.received()).isEmpty();
   }
 
   /** Or a stranger could make the answers of all others forgotten. */
@@ -356,15 +359,18 @@ class GatewayForwardTest {
   void anotherSigRecordIsNoSignature() throws Exception {
     Member leader = scene.leader(patient());
     Message update = update(7);
-    Instant now = Instant.now();
-    update.addRecord(
-        new SIGRecord(Name.root, DClass.IN, 0, 1, 13, 0, now, now, 1, Wire.ZONE, new byte[64]),
-        Section.ADDITIONAL);
+    update.addRecord(sigOver(Type.A), Section.ADDITIONAL);
 
     scene.udp(leader).ask(update.toWire());
     scene.udp(leader).ask(update.toWire());
 
     assertThat(leader.named.received()).hasSize(2);
+  }
+
+  private static SIGRecord sigOver(int type) {
+    Instant now = Instant.now();
+    return new SIGRecord(
+        Name.root, DClass.ANY, 0, type, 13, 0, now, now, 1, Wire.ZONE, new byte[64]);
   }
 
   /** A standby does not see what has changed since. */

@@ -9,7 +9,6 @@ import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.UpdatedNames;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -23,6 +22,7 @@ class RetransmissionsTest {
 
   private static final String ZONE = "1";
   private static final byte[] MESSAGE = {1, 2, 3};
+  private static final Name SIGNER = Name.fromConstantString("signer.");
   private static final Name WWW = Name.fromConstantString("www.example.com.");
   private static final Name FTP = Name.fromConstantString("ftp.example.com.");
   private static final Retransmissions.Key ADDED = new Retransmissions.Key(1, 0);
@@ -117,21 +117,12 @@ class RetransmissionsTest {
   }
 
   @Test
-  void messagesWithSig0AreToldApartByTheirIdsToo() {
-    Retransmissions.Key key = Retransmissions.Key.ofSig0(MESSAGE);
-
-    assertThat(Retransmissions.Key.ofSig0(MESSAGE.clone())).isEqualTo(key);
-    assertThat(Retransmissions.Key.ofSig0(new byte[] {0, 2, 3})).isNotEqualTo(key);
-    assertThat(Retransmissions.Key.ofSig0(new byte[] {1, 2, 4})).isNotEqualTo(key);
-  }
-
-  @Test
   void signedMessagesAreToldApartByTheirBytesAlone() {
-    Retransmissions.Key key = Retransmissions.Key.ofTsig(MESSAGE);
+    Retransmissions.Key key = Retransmissions.Key.of(MESSAGE);
 
-    assertThat(Retransmissions.Key.ofTsig(MESSAGE.clone())).isEqualTo(key);
-    assertThat(Retransmissions.Key.ofTsig(new byte[] {1, 2, 4})).isNotEqualTo(key);
-    assertThat(Retransmissions.Key.ofTsig(new byte[] {9, 9, 3})).as("another ID").isEqualTo(key);
+    assertThat(Retransmissions.Key.of(MESSAGE.clone())).isEqualTo(key);
+    assertThat(Retransmissions.Key.of(new byte[] {1, 2, 4})).isNotEqualTo(key);
+    assertThat(Retransmissions.Key.of(new byte[] {9, 9, 3})).as("another ID").isEqualTo(key);
   }
 
   /** It may be a copy that was late: once more applied it would undo what came between. */
@@ -164,7 +155,7 @@ class RetransmissionsTest {
   void alsoIfTheNamesOfTheOtherAreTooManyToBeKept() {
     long[] many = LongStream.range(0, 2_000).toArray();
     First added = first(ADDED, WWW);
-    First large = (First) retransmissions.arrived(OTHER, ZONE, Optional.empty(), many, SELF, false);
+    First large = (First) retransmissions.arrived(OTHER, ZONE, SIGNER, many, SELF, false);
     added.judged();
     large.judged();
 
@@ -194,15 +185,15 @@ class RetransmissionsTest {
     first(ADDED, WWW).answered(DONE, digests(Set.of(WWW)));
     first(OTHER, FTP).answered(DONE, digests(Set.of(FTP)));
     Retransmissions.Key large = new Retransmissions.Key(3, 0);
-    ((First) retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
+    ((First) retransmissions.arrived(large, ZONE, SIGNER, digests(many), SELF, false))
         .answered(DONE, digests(many));
 
     assertThat(arrives(ADDED, WWW)).isInstanceOf(Outdated.class);
     assertThat(arrives(OTHER, FTP)).isInstanceOf(Again.class);
-    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
+    assertThat(retransmissions.arrived(large, ZONE, SIGNER, digests(many), SELF, false))
         .isInstanceOf(Again.class);
     first(new Retransmissions.Key(4, 0), FTP).answered(DONE, digests(Set.of(FTP)));
-    assertThat(retransmissions.arrived(large, ZONE, Optional.empty(), digests(many), SELF, false))
+    assertThat(retransmissions.arrived(large, ZONE, SIGNER, digests(many), SELF, false))
         .isInstanceOf(Outdated.class);
   }
 
@@ -210,7 +201,7 @@ class RetransmissionsTest {
   void whoAsksAboutManyNamesDoesNotMakeTheAnswersOfOthersForgotten() {
     Answer small = new Answer.Relayed(new byte[10]);
     first(ADDED, WWW).answered(small, digests(Set.of(WWW)));
-    Optional<Name> greedy = Optional.of(Name.fromConstantString("greedy."));
+    Name greedy = Name.fromConstantString("greedy.");
     for (int i = 0; i < 60; i++) {
       String update = ".u" + i + ".example.com.";
       Set<Name> names =
@@ -256,15 +247,12 @@ class RetransmissionsTest {
   void an_answer_does_not_hold_in_a_zone_that_was_made_again() {
     ((First) arrives(SELF)).answered(DONE, digests(Set.of(WWW)));
 
-    assertThat(
-            retransmissions.arrived(
-                ADDED, "2", Optional.of(FTP), digests(Set.of(WWW)), SELF, false))
+    assertThat(retransmissions.arrived(ADDED, "2", FTP, digests(Set.of(WWW)), SELF, false))
         .isInstanceOf(Outdated.class);
   }
 
   private Retransmissions.Arrival arrives(Leadership.View leader) {
-    return retransmissions.arrived(
-        ADDED, ZONE, Optional.of(FTP), digests(Set.of(WWW)), leader, false);
+    return retransmissions.arrived(ADDED, ZONE, FTP, digests(Set.of(WWW)), leader, false);
   }
 
   private First first(Retransmissions.Key key, Name name) {
@@ -272,29 +260,19 @@ class RetransmissionsTest {
   }
 
   private Retransmissions.Arrival arrives(Retransmissions.Key key, Name name) {
-    return retransmissions.arrived(key, ZONE, Optional.empty(), digests(Set.of(name)), SELF, false);
+    return retransmissions.arrived(key, ZONE, SIGNER, digests(Set.of(name)), SELF, false);
   }
 
   private First first(int number) {
     return (First)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0),
-            ZONE,
-            Optional.empty(),
-            digests(Set.of()),
-            SELF,
-            false);
+            new Retransmissions.Key(number, 0), ZONE, SIGNER, digests(Set.of()), SELF, false);
   }
 
   private Again again(int number) {
     return (Again)
         retransmissions.arrived(
-            new Retransmissions.Key(number, 0),
-            ZONE,
-            Optional.empty(),
-            digests(Set.of()),
-            SELF,
-            false);
+            new Retransmissions.Key(number, 0), ZONE, SIGNER, digests(Set.of()), SELF, false);
   }
 
   private static long[] digests(Set<Name> names) {

@@ -92,7 +92,7 @@ class DeletedNamesTest {
     assertThat(hosts()).contains("before", "after");
   }
 
-  /** Those signed with SIG(0), the raise of a serial, and one that named had not answered. */
+  /** The raise of a serial, and an update that named had not answered. */
   @Test
   void noUpdateIsLostThatComesThoughTheZoneStandsStill() throws Exception {
     assumeItKeepsThem();

@@ -5,9 +5,9 @@ import org.xbill.DNS.Name;
 
 /**
  * What a key may change in a zone; one line of BIND's {@code update-policy}: {@code grant KEY
- * RULE;}. The key may be a TSIG key, the signer of SIG(0) messages or a Kerberos principal's name.
+ * RULE;}.
  *
- * @param key the identity that signs the update
+ * @param key the name of the TSIG key that signs the update
  * @param rule rule type, name where the type takes one, and record types: see {@link UpdateRule}
  */
 public record Grant(Name key, String rule) {
