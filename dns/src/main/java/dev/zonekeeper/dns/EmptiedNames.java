@@ -19,17 +19,6 @@ public final class EmptiedNames {
 
   private EmptiedNames() {}
 
-  /** Those that lose records and get none. */
-  public static int by(Delta change) {
-    if (change.removed().isEmpty()) {
-      return 0;
-    }
-    Set<Name> names = NameMap.newSet();
-    change.removed().forEach(record -> names.add(record.getName()));
-    change.added().forEach(record -> names.remove(record.getName()));
-    return count(names);
-  }
-
   /**
    * Those that get a record from an UPDATE and lose it by the same, which no {@link Delta} shows:
    * by a deletion, or as a DS record is taken away where there is no NS record.
@@ -56,7 +45,7 @@ public final class EmptiedNames {
     return count(emptied);
   }
 
-  private static int count(Set<Name> names) {
+  static int count(Set<Name> names) {
     return names.stream().mapToInt(EmptiedNames::weight).sum();
   }
 

@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -41,6 +42,11 @@ public final class TransferReader {
   private List<Record> added = new ArrayList<>();
   private final List<Delta> deltas = new ArrayList<>();
   private int kept;
+
+  /** Those that have lost a record in the sequence at hand, and got none. */
+  private final Set<Name> emptied = NameMap.newSet();
+
+  private long emptiedBefore;
 
   private TransferReader(Name zone, TransferShape shape) {
     this.zone = zone;
@@ -106,11 +112,28 @@ public final class TransferReader {
     return shape.complete() && kept <= MAX_KEPT_RECORDS ? List.copyOf(deltas) : List.of();
   }
 
+  /**
+   * The {@linkplain EmptiedNames names} that lose records in a difference sequence and get none, of
+   * a complete answer, however large. A whole zone may have lost any number: {@link
+   * Integer#MAX_VALUE}.
+   */
+  public long namesEmptied() {
+    return kind() == Kind.FULL ? Integer.MAX_VALUE : emptiedBefore;
+  }
+
   private void take(Record record) throws TransferShape.OutOfOrder {
     if (!(record instanceof SOARecord soa)) {
       switch (shape.other()) {
-        case REMOVED -> keep(record, removed);
-        case ADDED -> keep(record, added);
+        case REMOVED -> {
+          emptied.add(record.getName());
+          keep(record, removed);
+        }
+        case ADDED -> {
+          if (!emptied.isEmpty()) {
+            emptied.remove(record.getName());
+          }
+          keep(record, added);
+        }
         default -> {} // of the whole zone
       }
       return;
@@ -147,6 +170,8 @@ public final class TransferReader {
   }
 
   private void endSequence() {
+    emptiedBefore += EmptiedNames.count(emptied);
+    emptied.clear();
     if (kept <= MAX_KEPT_RECORDS) {
       deltas.add(new Delta(zone, from, to, removed, added));
       removed = new ArrayList<>();

@@ -1,7 +1,11 @@
 package dev.zonekeeper.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
@@ -22,6 +26,22 @@ class EmptiedNamesTest {
 
     assertThat(emptiedBy(List.of(A, other, B), List.of())).isEqualTo(2);
     assertThat(emptiedBy(List.of(A, B), List.of(other))).isOne();
+  }
+
+  @Test
+  void also_in_a_change_that_is_too_large_to_be_kept() {
+    List<Record> ballast = Collections.nCopies(TransferReader.MAX_KEPT_RECORDS, B);
+
+    assertThat(emptiedBy(List.of(A, B), ballast)).isOne();
+  }
+
+  @Test
+  void a_whole_zone_may_have_lost_any_number() throws IOException {
+    TransferReader reader = TransferReader.ofIxfr(Samples.ZONE, 1);
+
+    reader.takeAll(List.of(Samples.soa(2), A, Samples.soa(2)));
+
+    assertThat(reader.namesEmptied()).isEqualTo(Integer.MAX_VALUE);
   }
 
   @Test
@@ -71,8 +91,15 @@ class EmptiedNamesTest {
     assertThat(emptiedWithin()).isOne();
   }
 
-  private static int emptiedBy(List<Record> removed, List<Record> added) {
-    return EmptiedNames.by(new Delta(Samples.ZONE, Samples.soa(1), Samples.soa(2), removed, added));
+  private static long emptiedBy(List<Record> removed, List<Record> added) {
+    TransferReader reader = TransferReader.ofIxfr(Samples.ZONE, 1);
+    List<Record> all = new ArrayList<>(List.of(Samples.soa(2), Samples.soa(1)));
+    all.addAll(removed);
+    all.add(Samples.soa(2));
+    all.addAll(added);
+    all.add(Samples.soa(2));
+    assertThatNoException().isThrownBy(() -> reader.takeAll(all));
+    return reader.namesEmptied();
   }
 
   private int emptiedWithin() {

@@ -4,7 +4,6 @@ import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
-import dev.zonekeeper.dns.EmptiedNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +91,7 @@ final class ZoneReader {
     this.readers = readers;
   }
 
-  /** The sum of {@link EmptiedNames#by} of all that was read. */
+  /** The sum of {@link ZoneSource.Read#namesEmptied} of all that was read. */
   long namesEmptied() {
     return namesEmptied.get();
   }
@@ -310,7 +309,7 @@ final class ZoneReader {
       return false;
     }
     if (line.take(read)) {
-      read.changes().forEach(delta -> namesEmptied.addAndGet(EmptiedNames.by(delta)));
+      namesEmptied.addAndGet(read.namesEmptied());
       askForNextEpoch(serial);
       readers.changed();
     }

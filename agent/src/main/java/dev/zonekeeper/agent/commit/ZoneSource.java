@@ -16,9 +16,11 @@ public interface ZoneSource {
    *
    * @param head its SOA record
    * @param changes what has changed since the SOA record that was asked from, in one step as a
-   *     rule; empty when nothing has, or when named does not know any more
+   *     rule; empty when nothing has, or when named does not know any more, or when it is too much
+   *     to be kept
+   * @param namesEmptied how many names may have lost all records since, even then
    */
-  record Read(SOARecord head, List<Delta> changes) {}
+  record Read(SOARecord head, List<Delta> changes, long namesEmptied) {}
 
   /** Reads the SOA record, and what has changed since {@code base}. */
   Read read(Name zone, Optional<SOARecord> base) throws IOException, InterruptedException;

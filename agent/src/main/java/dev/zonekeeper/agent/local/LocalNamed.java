@@ -172,10 +172,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   @Override
   public Read read(Name zone, Optional<SOARecord> base) throws IOException, InterruptedException {
     if (base.isEmpty()) {
-      return new Read(presentSoa(zone), List.of());
+      return new Read(presentSoa(zone), List.of(), 0);
     }
     TransferReader reader = changesSince(zone, base.get());
-    return new Read(reader.head(), Delta.condense(reader.deltas(), Integer.MAX_VALUE));
+    return new Read(
+        reader.head(), Delta.condense(reader.deltas(), Integer.MAX_VALUE), reader.namesEmptied());
   }
 
   @Override

@@ -823,7 +823,8 @@ final class CommitDeskTest {
               .filter(from -> tells.get() && from.getSerial() != now.getSerial())
               .map(from -> new Delta(zone, from, now, List.of(), List.of()))
               .stream()
-              .toList());
+              .toList(),
+          0);
     }
 
     @Override
