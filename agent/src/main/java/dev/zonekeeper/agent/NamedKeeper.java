@@ -386,6 +386,13 @@ final class NamedKeeper implements StandbyNames.Keeper {
    * @throws BadConfiguration named refuses it, and goes on as it was
    */
   Set<Name> serve(ZonePlan next) throws IOException, BadConfiguration, InterruptedException {
+    try (var _ = server.pauses().allowed()) {
+      return serveInTurn(next);
+    }
+  }
+
+  private Set<Name> serveInTurn(ZonePlan next)
+      throws IOException, BadConfiguration, InterruptedException {
     turn.lock();
     try {
       ZonePlan before = plan;

@@ -176,21 +176,25 @@ public final class DeletedNames {
     }
     long left = Math.max(0, it.names + it.needed - (zones.namesEmptied(zone) - it.emptiedBefore));
     if (kept - left > mostBeside(it.names)) {
-      writer.writeAnd(
-          zone,
-          LONGEST,
-          () -> {
-            long emptied = zones.namesEmptied(zone);
-            it.needed = Math.max(0, it.needed - (emptied - it.emptiedBefore));
-            it.emptiedBefore = emptied;
-            it.names = counts.inFile(zone);
-            long deleted = counts.kept(zone) - it.names - it.needed;
-            if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
-              loadAnew(zone, LONGEST);
-              it.needed = Math.max(0, counts.kept(zone) - it.names);
-              LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
-            }
-          });
+      try (var _ = server.pauses().ofNoOther()) {
+        if (zones.lifeOf(zone).equals(it.life)) {
+          writer.writeAnd(zone, LONGEST, () -> countAndLoadAnew(zone, it));
+        }
+      }
+    }
+  }
+
+  /** The zone's file has all of it. It is not loaded if few of its names turn out to be deleted. */
+  private void countAndLoadAnew(Name zone, Watched it) throws IOException, InterruptedException {
+    long emptied = zones.namesEmptied(zone);
+    it.needed = Math.max(0, it.needed - (emptied - it.emptiedBefore));
+    it.emptiedBefore = emptied;
+    it.names = counts.inFile(zone);
+    long deleted = counts.kept(zone) - it.names - it.needed;
+    if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
+      loadAnew(zone, LONGEST);
+      it.needed = Math.max(0, counts.kept(zone) - it.names);
+      LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
     }
   }
 

@@ -60,6 +60,7 @@ public final class NameServer implements AutoCloseable {
   private final Rndc rndc;
   private final NamedLog log = new NamedLog();
   private final Standstills standstills = new Standstills();
+  private final Pauses pauses = new Pauses();
   private final Unanswered unanswered = new Unanswered();
   private final List<Consumer<ExitReason>> exitListeners = new CopyOnWriteArrayList<>();
 
@@ -518,6 +519,11 @@ public final class NameServer implements AutoCloseable {
   /** What changes of zones, and {@link Rndc#sync}, have to wait for. */
   public Standstills standstills() {
     return standstills;
+  }
+
+  /** For who gives it a command for which it pauses all its threads. */
+  public Pauses pauses() {
+    return pauses;
   }
 
   /** Where whoever sends this named updates has them counted. */

@@ -90,7 +90,8 @@ public final class ZoneWriter {
 
   private OptionalLong tryToWrite(Name zone, Duration inLine, Duration atMost, Afterwards more)
       throws IOException, InterruptedException {
-    try (var replacement = new Replacement(files.file(zone));
+    try (var _ = server.pauses().allowed(atMost);
+        var replacement = new Replacement(files.file(zone));
         var _ = server.standstills().writing(zone)) {
       long serial = served(zone).value();
       if (!files.savedSerial(zone).equals(OptionalLong.of(serial))) {

@@ -126,6 +126,48 @@ class DeletedNamesTest {
     assertThat(hosts()).containsAll(taken);
   }
 
+  /** named would pause all its threads until it has loaded. */
+  @Test
+  void noOtherWritingIsAskedForWhileAZoneIsLoadedAnew() throws Exception {
+    ZoneWriter writer = new ZoneWriter(server, files);
+    try (var other = Executors.newSingleThreadExecutor()) {
+      try (var _ = server.pauses().ofNoOther()) {
+        assertThat(other.submit(() -> writer.write(ZONE, Duration.ofMillis(10))))
+            .failsWithin(LIMIT)
+            .withThrowableThat()
+            .withMessageContaining("loading a zone anew");
+      }
+      assertThat(other.submit(() -> writer.write(ZONE, LIMIT))).succeedsWithin(LIMIT);
+    }
+  }
+
+  @Test
+  void aZoneIsLoadedAnewOnlyWhenOthersAreWritten() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    change(Update::delete, UnaryOperator.identity());
+    NameCounts counts = new NameCounts(server, files);
+    Thread round = Thread.ofPlatform().unstarted(() -> deleted.round(Set.of(ZONE)));
+
+    try (var _ = server.pauses().allowed()) {
+      round.start();
+      await().atMost(LIMIT).until(() -> isWaitedFor(server.pauses()));
+      assertThat(counts.kept(ZONE)).isGreaterThan(DeletedNames.MOST);
+      assertThat(server.standstills().isUnderWay(ZONE)).isFalse();
+    }
+
+    assertThat(round.join(LIMIT)).isTrue();
+    assertThat(counts.kept(ZONE)).isLessThan(DeletedNames.MOST);
+  }
+
+  private static boolean isWaitedFor(Pauses pauses) throws InterruptedException {
+    try (var _ = pauses.allowed(Duration.ZERO)) {
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   @Test
   void aNamedThatIsLeftWithTheZoneFrozenIsKilled() throws Exception {
     new ZoneWriter(server, files).write(ZONE, LIMIT);

@@ -1,0 +1,44 @@
+package dev.zonekeeper.agent.named;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/**
+ * Keeps the commands for which named pauses all its threads, such as {@code sync} and {@code
+ * reconfig}, apart from the {@linkplain DeletedNames loading of a zone anew}. The pause would last
+ * until the zone is loaded (BIND 9.20), and nothing be answered meanwhile.
+ *
+ * <p>First come, first served. A turn is closed by the thread that has got it, which may take more.
+ */
+public final class Pauses {
+  private final ReadWriteLock lock = new ReentrantReadWriteLock(true);
+
+  Pauses() {}
+
+  /** Blocks until such commands may be given; others may give theirs, too. */
+  public Standstills.Turn allowed() throws InterruptedException {
+    lock.readLock().lockInterruptibly();
+    return lock.readLock()::unlock;
+  }
+
+  /**
+   * The same for a time.
+   *
+   * @throws IOException they may not after that
+   */
+  Standstills.Turn allowed(Duration within) throws IOException, InterruptedException {
+    if (!lock.readLock().tryLock(within.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new IOException("named is loading a zone anew");
+    }
+    return lock.readLock()::unlock;
+  }
+
+  /** Blocks until no other thread gives such commands; none does until this is closed. */
+  Standstills.Turn ofNoOther() throws InterruptedException {
+    lock.writeLock().lockInterruptibly();
+    return lock.writeLock()::unlock;
+  }
+}
