@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * docs/clients/cert-manager.md. Its {@code kubectl} is one of ours: in the place of a Kubernetes
- * with cert-manager it asks {@code e2e/go/cert-manager}, which has cert-manager's own definitions and
- * its code for RFC 2136.
+ * with cert-manager it asks {@code e2e/go/cert-manager}, which has cert-manager's own definitions
+ * and its code for RFC 2136.
  */
 @Tag("kubernetes")
 @Order(0)
