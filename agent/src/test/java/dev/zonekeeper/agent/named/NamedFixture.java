@@ -21,10 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -43,8 +41,11 @@ public final class NamedFixture implements AutoCloseable {
   public static final Duration LIMIT = Duration.ofSeconds(20);
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** The kernel may give one again before the server is there that shall have it. */
-  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+  /** Below those of clients, one of which might take a port while its named does not run. */
+  private static final int LOWEST_PORT = 20_000;
+
+  private static final int PORTS = 5_000;
+  private static final AtomicInteger NEXT_PORT = new AtomicInteger(RANDOM.nextInt(PORTS));
 
   final TsigKey clusterKey = TsigKey.generate("cluster", RANDOM);
   public final ClusterKeys members = new ClusterKeys(List.of(clusterKey));
@@ -191,23 +192,24 @@ public final class NamedFixture implements AutoCloseable {
         .findFirst();
   }
 
-  /** A port that is free for TCP and UDP now, and that nobody else gets from here. */
+  /** A port that is free for TCP and UDP now; it is the last to be given again. */
   static int freePort() {
-    OptionalInt port = OptionalInt.empty();
-    while (port.isEmpty() || !GIVEN.add(port.getAsInt())) {
-      port = portFreeForBoth();
+    for (int tried = 0; tried < PORTS; tried++) {
+      int port = LOWEST_PORT + NEXT_PORT.getAndIncrement() % PORTS;
+      if (isFree(port)) {
+        return port;
+      }
     }
-    return port.getAsInt();
+    throw new IllegalStateException("no free port from " + LOWEST_PORT + " on");
   }
 
-  private static OptionalInt portFreeForBoth() {
+  private static boolean isFree(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket tcp = new ServerSocket(0, 1, loopback);
-        DatagramSocket udp =
-            new DatagramSocket(new InetSocketAddress(loopback, tcp.getLocalPort()))) {
-      return OptionalInt.of(udp.getLocalPort());
+    try (var _ = new ServerSocket(port, 1, loopback);
+        var _ = new DatagramSocket(port, loopback)) {
+      return true;
     } catch (BindException e) {
-      return OptionalInt.empty();
+      return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
