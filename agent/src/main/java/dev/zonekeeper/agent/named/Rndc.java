@@ -182,8 +182,11 @@ public final class Rndc {
     return ControlMessage.receive(in, key);
   }
 
-  /** With its last dot, or a zone "-clean" would be an option. There is one class and one view. */
+  /**
+   * With its last dot, or a zone "-clean" would be an option; with its class, for named has zones
+   * of its own in CHAOS, such as "id.server".
+   */
   private static String argument(Name zone) {
-    return zone.toString();
+    return zone + " IN";
   }
 }

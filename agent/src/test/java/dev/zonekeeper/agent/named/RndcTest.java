@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,6 +65,21 @@ class RndcTest {
 
     assertThatThrownBy(() -> rndc.sync(Name.fromConstantString("-clean.")))
         .hasMessageContaining("not found");
+  }
+
+  @Test
+  void soIsOneThatIsCalledAsOneOfNamedsOwn() throws Exception {
+    Name zone = Name.fromConstantString("id.server.");
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.server(settings);
+    fixture.seed(settings, zone, 1);
+    server.apply(ZoneRole.PRIMARY, fixture.serving(fixture.spec(zone)));
+    server.start();
+    assertThat(server.zonesReady(ZoneRole.PRIMARY, Set.of(zone), LIMIT)).isEmpty();
+
+    server.rndc().sync(zone);
+
+    assertThat(server.rndc().zoneStatus(zone)).contains("dynamic: yes");
   }
 
   @Test
