@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -464,9 +465,11 @@ final class NamedKeeper implements StandbyNames.Keeper {
    * with transfers, and nobody waits for it: commits go on without a member that lags.
    */
   private void killLater() throws InterruptedException {
+    OptionalLong silent = server.pid();
     Duration before = processorTime();
     Duration limit = AT_WORK_LIMIT.plus(timeToLoad(answered));
-    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, limit)) {
+    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, limit)
+        && server.pid().equals(silent)) { // the time of its successor says nothing
       LOG.warn("killing named, which does not answer");
       wasAtWork = hasWorkedLongSince(before);
       server.kill();
