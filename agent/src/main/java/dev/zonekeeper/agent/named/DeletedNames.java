@@ -192,7 +192,7 @@ public final class DeletedNames {
     it.names = counts.inFile(zone);
     long deleted = counts.kept(zone) - it.names - it.needed;
     if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
-      loadAnew(zone, LONGEST);
+      loadAnew(zone, files.loadTimes().anew(zone));
       it.needed = Math.max(0, counts.kept(zone) - it.names);
       LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
     }

@@ -23,6 +23,11 @@ public final class LoadTimes {
   /** What is replayed counts so many times more: a megabyte of NSEC records takes 2.4 s. */
   private static final int REPLAYED = 4;
 
+  /**
+   * 41 MB of SVCB records, on two very busy cores, have taken three times what {@link #of} says.
+   */
+  private static final int ANEW = 16;
+
   /** What named can add in so short a time it can change as quickly. */
   private static final Duration LOOK_HOLDS = Duration.ofMillis(100);
 
@@ -39,6 +44,14 @@ public final class LoadTimes {
   /** Of these zones together, at worst. */
   public Duration of(Set<Name> zones) {
     return Duration.ofMillis(zones.stream().mapToLong(this::weight).sum() / LOADED_PER_MILLI);
+  }
+
+  /**
+   * Of a zone that is loaded anew beside all other work. Generous: who gives up has the zone loaded
+   * once more, and all others wait for that.
+   */
+  Duration anew(Name zone) {
+    return Duration.ofMinutes(1).plus(of(Set.of(zone)).multipliedBy(ANEW));
   }
 
   /** Octets. */

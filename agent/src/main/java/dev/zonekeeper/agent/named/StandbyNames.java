@@ -113,10 +113,15 @@ public final class StandbyNames {
     if (it.areTooMany(kept)) {
       it.needed = Math.max(it.needed, counts.inFile(zone));
     }
-    if (it.areTooMany(kept) && loadAnew(zone) && awaitLoaded(zone)) {
-      it.needed = counts.kept(zone);
-      it.spare = spares.getAsLong();
-      LOG.info("zone {}: loaded anew, without {} deleted names", zone, kept - it.needed);
+    if (!it.areTooMany(kept)) {
+      return;
+    }
+    try (var _ = server.pauses().ofNoOther()) {
+      if (zones().contains(zone) && loadAnew(zone) && awaitLoaded(zone)) {
+        it.needed = counts.kept(zone);
+        it.spare = spares.getAsLong();
+        LOG.info("zone {}: loaded anew, without {} deleted names", zone, kept - it.needed);
+      }
     }
   }
 
@@ -136,7 +141,7 @@ public final class StandbyNames {
   }
 
   private boolean awaitLoaded(Name zone) throws InterruptedException {
-    long deadline = System.nanoTime() + LONGEST.toNanos();
+    long deadline = System.nanoTime() + files.loadTimes().anew(zone).toNanos();
     while (!isLoaded(zone, OLD_ONE_GOES)) {
       if (!zones().contains(zone) || System.nanoTime() - deadline >= 0) {
         return false;

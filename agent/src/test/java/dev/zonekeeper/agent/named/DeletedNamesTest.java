@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -240,6 +241,9 @@ class DeletedNamesTest {
     standby(
             zone -> {
               assertThat(server.standstills().isUnderWay(zone)).isTrue();
+              var atAnother = new FutureTask<>(() -> isWaitedFor(server.pauses()));
+              Thread.startVirtualThread(atAnother);
+              assertThat(atAnother).succeedsWithin(LIMIT).isEqualTo(true);
               loaded.add(zone);
             })
         .round(Set.of(ZONE));
