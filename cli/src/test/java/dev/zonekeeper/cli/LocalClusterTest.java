@@ -17,6 +17,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Master;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
 
 /** The commands on a running cluster of stub agents: processes, files and waiting are real. */
 class LocalClusterTest {
@@ -314,6 +317,18 @@ class LocalClusterTest {
     assertThat(dir.resolve("keys/demo-update.key")).doesNotExist();
     assertThat(cli.run("zone", "add", "example.com").exitCode()).isZero();
     assertThat(cli.run("key", "add", "demo-update", "--zone", "example.com").exitCode()).isZero();
+  }
+
+  @Test
+  void aZoneAndAKeyMayHaveTheLongestName() throws Exception {
+    String name = ("x".repeat(63) + ".").repeat(3) + "x".repeat(61);
+
+    assertThat(cli.run("zone", "add", name).exitCode()).isZero();
+    assertThat(cli.run("key", "add", name, "--zone", name).exitCode()).isZero();
+    try (var seeds = Files.newDirectoryStream(dir.resolve("seeds"), "xxx*");
+        var seed = new Master(seeds.iterator().next().toString(), Name.fromString(name + "."))) {
+      assertThat(seed.nextRecord()).isInstanceOf(SOARecord.class);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.ZoneFileName;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -21,15 +22,19 @@ public final class Zones {
     }
   }
 
-  /** A file name for something that is named like a domain; a slash would be a folder. */
+  /**
+   * A file name for something that is named like a domain. A slash would be a folder; a long name
+   * is {@linkplain ZoneFileName cut}.
+   */
   public static String fileName(Name name, String suffix) {
-    String text = name.equals(Name.root) ? "root" : name.toString(true);
-    return text.replace("/", "%2F") + suffix;
+    String text = name.equals(Name.root) ? "root" : name.toString(true).replace("/", "%2F");
+    return (text.length() > ZoneFileName.LONGEST ? ZoneFileName.of(name) : text) + suffix;
   }
 
   /** A zone with nothing in it but what each zone must have. */
   static String seed(Name zone) {
-    if (!zone.toString().matches("[A-Za-z0-9.-]+")) { // named wants host names, and it has none
+    // named wants host names; there are none below such a name, or no room for "hostmaster".
+    if (!zone.toString().matches("[A-Za-z0-9.-]{1,243}")) {
       return """
       $TTL 300
       @ IN SOA localhost. hostmaster.localhost. 1 3600 600 1209600 300

@@ -8,7 +8,8 @@ import org.xbill.DNS.Name;
 
 /** What a file is called that belongs to a zone. */
 public final class ZoneFileName {
-  private static final int LONGEST = 180;
+  /** Characters; a longer name is cut. */
+  public static final int LONGEST = 180;
 
   private ZoneFileName() {}
 
