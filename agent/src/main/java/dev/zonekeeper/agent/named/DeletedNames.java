@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class DeletedNames {
   /** A zone is looked at when its updates may have made so many more. */
   private static final int BETWEEN_LOOKS = MOST / 4;
 
+  /** More than {@link #BETWEEN_LOOKS}, each second, in a zone that waits to be loaded anew. */
+  private static final int WHILE_IT_WAITS = 100;
+
   /** Octets. A smaller journal deletes fewer than {@link #MOST} names. */
   private static final long SMALL_JOURNAL = 16L * MOST;
 
@@ -52,11 +56,14 @@ public final class DeletedNames {
     long namesEmptied(Name zone);
   }
 
-  /** A zone in one life. But for the atomic fields it belongs to who looks. */
+  /** A zone in one life. Who looks writes it, but for the atomic fields. */
   private static final class Watched {
     private final String life;
     private final AtomicLong unseen = new AtomicLong();
     private final AtomicBoolean isLookedAt = new AtomicBoolean();
+
+    /** Since when it has too many and waits for others, by {@link System#nanoTime}. */
+    private volatile OptionalLong waitsSince = OptionalLong.empty();
 
     /** Whether it was looked at for what named has replayed; set by the rounds alone. */
     private boolean hadItsRound;
@@ -71,6 +78,15 @@ public final class DeletedNames {
 
     Watched(String life) {
       this.life = life;
+    }
+
+    boolean hasRoomFor(int more) {
+      OptionalLong since = waitsSince;
+      if (since.isEmpty()) {
+        return true;
+      }
+      double seconds = (System.nanoTime() - since.getAsLong()) / 1e9;
+      return unseen.get() + more <= BETWEEN_LOOKS + WHILE_IT_WAITS * seconds;
     }
   }
 
@@ -90,15 +106,27 @@ public final class DeletedNames {
     this.zones = zones;
   }
 
-  /** The same way for updates. Those that fail count, too: named may have taken them back. */
+  /**
+   * The same way for updates. Those that fail count, too: named may have taken them back. A zone
+   * that waits for its turn to be loaded anew takes few records; others are not sent.
+   */
   public Exchanger counting(Exchanger way) {
     return (update, timeout) -> {
+      Optional<Name> zone = counts.mayDiffer() ? UpdatedNames.zone(update) : Optional.empty();
+      if (zone.isEmpty()) {
+        return way.exchange(update, timeout);
+      }
+      int names = UpdatedNames.madeAtMost(update);
+      Watched it = watched(zone.get());
+      if (it != null && !it.hasRoomFor(names)) {
+        throw new NotSentException(
+            "zone %s has too many deleted names, and waits to be loaded anew"
+                .formatted(zone.get()));
+      }
       try {
         return way.exchange(update, timeout);
       } finally {
-        if (counts.mayDiffer()) {
-          UpdatedNames.zone(update).ifPresent(zone -> count(zone, UpdatedNames.madeAtMost(update)));
-        }
+        count(zone.get(), names);
       }
     };
   }
@@ -176,10 +204,13 @@ public final class DeletedNames {
     }
     long left = Math.max(0, it.names + it.needed - (zones.namesEmptied(zone) - it.emptiedBefore));
     if (kept - left > mostBeside(it.names)) {
+      it.waitsSince = OptionalLong.of(System.nanoTime());
       try (var _ = server.pauses().ofNoOther()) {
         if (zones.lifeOf(zone).equals(it.life)) {
           writer.writeAnd(zone, LONGEST, () -> countAndLoadAnew(zone, it));
         }
+      } finally {
+        it.waitsSince = OptionalLong.empty();
       }
     }
   }

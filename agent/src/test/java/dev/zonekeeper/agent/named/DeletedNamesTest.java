@@ -4,11 +4,13 @@ import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -159,6 +161,25 @@ class DeletedNamesTest {
 
     assertThat(round.join(LIMIT)).isTrue();
     assertThat(counts.kept(ZONE)).isLessThan(DeletedNames.MOST);
+  }
+
+  @Test
+  void aZoneThatWaitsForOthersGathersFewNamesMeanwhile() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    change(Update::delete, UnaryOperator.identity());
+    Thread round = Thread.ofPlatform().unstarted(() -> deleted.round(Set.of(ZONE)));
+
+    try (var _ = server.pauses().allowed()) {
+      round.start();
+      await().atMost(LIMIT).until(() -> isWaitedFor(server.pauses()));
+      byte[] small = new Update(ZONE).toWire();
+      assertThat(deleted.counting((update, _) -> update).exchange(small, LIMIT)).isSameAs(small);
+      assertThatThrownBy(() -> change(Update::add)).isInstanceOf(NotSentException.class);
+    }
+
+    assertThat(round.join(LIMIT)).isTrue();
+    change(Update::add);
   }
 
   private static boolean isWaitedFor(Pauses pauses) throws InterruptedException {
