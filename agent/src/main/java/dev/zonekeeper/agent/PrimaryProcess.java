@@ -300,7 +300,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     int least = StandbyNames.LEAST_SPARE;
     SecureRandom random = new SecureRandom();
     return new StandbyNames(
-        parts.server(), parts.files(), named, () -> random.nextLong(least, 2L * least));
+        parts.server(),
+        parts.files(),
+        named,
+        () -> random.nextLong(least, 2L * least),
+        () -> election.standing().isNeededInSync());
   }
 
   private DnsPool toNamed() {

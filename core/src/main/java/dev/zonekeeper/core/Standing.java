@@ -359,6 +359,13 @@ public final class Standing {
     return primarySet().required(settings.minInSync());
   }
 
+  /** Whether writes would stop if this member left the in-sync set, by the lease as last seen. */
+  public boolean isNeededInSync() {
+    return lastSeenLease()
+        .filter(seen -> seen.isInSync(self) && seen.inSync().size() <= requiredInSync())
+        .isPresent();
+  }
+
   /** Whether this member leads, and one that is in sync does not confirm. */
   public boolean waitsInVain() {
     return ownEpoch().isPresent() && !lagging.isEmpty();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,9 @@ public final class StandbyNames {
 
   /** Names, of some 200 octets each. Standbys draw up to as many more, so as to take turns. */
   public static final int LEAST_SPARE = 100_000;
+
+  /** So many times as many while writes need this member: a load may take it out of sync. */
+  private static final int WHILE_NEEDED = 3;
 
   /** Octets by which a journal changes its size until the zone is looked at. */
   private static final long BETWEEN_LOOKS = JournalUpkeep.LEAST_GROWTH;
@@ -53,7 +57,7 @@ public final class StandbyNames {
     private long spare = spares.getAsLong();
 
     boolean areTooMany(long kept) {
-      return kept > 2 * needed + spare;
+      return kept > 2 * needed + spare * (isNeeded.getAsBoolean() ? WHILE_NEEDED : 1);
     }
   }
 
@@ -61,6 +65,7 @@ public final class StandbyNames {
   private final ZoneFiles files;
   private final Keeper keeper;
   private final LongSupplier spares;
+  private final BooleanSupplier isNeeded;
   private final NameCounts counts;
   private final Map<Name, Watched> watched = new HashMap<>();
 
@@ -68,12 +73,19 @@ public final class StandbyNames {
    * For that named, and its files.
    *
    * @param spares how many names a zone may have, the next time, beyond twice those that it needs
+   * @param isNeeded whether writes would stop without this member, as while another standby loads
    */
-  public StandbyNames(NameServer server, ZoneFiles files, Keeper keeper, LongSupplier spares) {
+  public StandbyNames(
+      NameServer server,
+      ZoneFiles files,
+      Keeper keeper,
+      LongSupplier spares,
+      BooleanSupplier isNeeded) {
     this.server = server;
     this.files = files;
     this.keeper = keeper;
     this.spares = spares;
+    this.isNeeded = isNeeded;
     this.counts = new NameCounts(server, files);
   }
 
@@ -117,7 +129,9 @@ public final class StandbyNames {
       return;
     }
     try (var _ = server.pauses().ofNoOther()) {
-      if (zones().contains(zone) && loadAnew(zone) && awaitLoaded(zone)) {
+      if (zones().contains(zone)
+          && loadAnew(zone, () -> it.areTooMany(kept))
+          && awaitLoaded(zone)) {
         it.needed = counts.kept(zone);
         it.spare = spares.getAsLong();
         LOG.info("zone {}: loaded anew, without {} deleted names", zone, kept - it.needed);
@@ -125,8 +139,9 @@ public final class StandbyNames {
     }
   }
 
-  /** Whether named has been told to. */
-  private boolean loadAnew(Name zone) throws IOException, InterruptedException {
+  /** Whether named has been told to: if it is still due when the file is written. */
+  private boolean loadAnew(Name zone, BooleanSupplier isDue)
+      throws IOException, InterruptedException {
     AtomicBoolean isTold = new AtomicBoolean();
     new ZoneWriter(server, files)
         .writeAnd(
@@ -134,7 +149,7 @@ public final class StandbyNames {
             LONGEST,
             () -> {
               files.renew(zone); // named would take it for expired
-              isTold.set(keeper.loadAnew(zone));
+              isTold.set(isDue.getAsBoolean() && keeper.loadAnew(zone));
               isLoaded(zone, OLD_ONE_GOES);
             });
     return isTold.get();

@@ -49,6 +49,7 @@ class DeletedNamesTest {
 
   @TempDir Path folder;
   private final AtomicLong emptied = new AtomicLong();
+  private final AtomicBoolean isNeeded = new AtomicBoolean();
   private NamedFixture fixture;
   private NameServer server;
   private ZoneFiles files;
@@ -272,6 +273,20 @@ class DeletedNamesTest {
     assertThat(loaded).hasSize(hasLostThem ? 1 : 0);
   }
 
+  @Test
+  void aStandbyThatWritesNeedKeepsMoreOfThem() throws Exception {
+    assumeItKeepsThem();
+    change(Update::add, UnaryOperator.identity());
+    change(Update::delete, UnaryOperator.identity());
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+    List<Name> loaded = new ArrayList<>();
+    isNeeded.set(true);
+
+    standby(loaded::add).round(Set.of(ZONE));
+
+    assertThat(loaded).isEmpty();
+  }
+
   /** A takeover waits for zones that stand still. */
   @Test
   void aZoneThatAStandbyDoesNotGetLoadedDoesNotStandStillForIt() throws Exception {
@@ -302,7 +317,7 @@ class DeletedNamesTest {
             return true;
           }
         };
-    return new StandbyNames(server, files, keeper, () -> DeletedNames.MOST);
+    return new StandbyNames(server, files, keeper, () -> DeletedNames.MOST, isNeeded::get);
   }
 
   @Test
