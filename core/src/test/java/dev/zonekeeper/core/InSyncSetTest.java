@@ -31,6 +31,17 @@ class InSyncSetTest {
   }
 
   @Test
+  void writesNeedAMemberThatIsInSyncWhenNoneIsToSpare() {
+    assertThat(followerBWith(A, B).isNeededInSync()).isTrue();
+    assertThat(followerBWith(A, B, C).isNeededInSync()).isFalse();
+    assertThat(followerBWith(A, C).isNeededInSync()).isFalse();
+  }
+
+  private static Standing followerBWith(MemberId... inSync) {
+    return Play.follower(B, Play.lease(7).inSync(inSync).build()).standing();
+  }
+
+  @Test
   void whoWasNotWaitedForCannotBeCovered() {
     Play a = Play.leader(A, A, B).on(new Event.Covered(C)).afterMillis(1000);
     assertThat(a.proposal().inSync()).containsExactlyInAnyOrder(A, B);
