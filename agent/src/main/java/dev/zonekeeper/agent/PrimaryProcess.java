@@ -293,6 +293,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
           public long namesEmptied(Name zone) {
             return desk.namesEmptied(zone);
           }
+
+          @Override
+          public boolean mayChange(Name key, Name zone) {
+            return ZonePlan.rightsOf(named::plan).has(key, zone);
+          }
         });
   }
 

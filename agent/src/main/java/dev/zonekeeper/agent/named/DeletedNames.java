@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.named;
 
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.Peek;
 import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
@@ -36,9 +37,6 @@ public final class DeletedNames {
   /** A zone is looked at when its updates may have made so many more. */
   private static final int BETWEEN_LOOKS = MOST / 4;
 
-  /** More than {@link #BETWEEN_LOOKS}, each second, in a zone that waits to be loaded anew. */
-  private static final int WHILE_IT_WAITS = 100;
-
   /** Octets. A smaller journal deletes fewer than {@link #MOST} names. */
   private static final long SMALL_JOURNAL = 16L * MOST;
 
@@ -54,6 +52,9 @@ public final class DeletedNames {
 
     /** How many names the zone has lost in that life, at most. */
     long namesEmptied(Name zone);
+
+    /** Whether the key may change anything in the zone. */
+    boolean mayChange(Name key, Name zone);
   }
 
   /** A zone in one life. Who looks writes it, but for the atomic fields. */
@@ -62,8 +63,8 @@ public final class DeletedNames {
     private final AtomicLong unseen = new AtomicLong();
     private final AtomicBoolean isLookedAt = new AtomicBoolean();
 
-    /** Since when it has too many and waits for others, by {@link System#nanoTime}. */
-    private volatile OptionalLong waitsSince = OptionalLong.empty();
+    /** While it has too many, and waits for others. */
+    private volatile Optional<Rations> rations = Optional.empty();
 
     /** Whether it was looked at for what named has replayed; set by the rounds alone. */
     private boolean hadItsRound;
@@ -78,15 +79,6 @@ public final class DeletedNames {
 
     Watched(String life) {
       this.life = life;
-    }
-
-    boolean hasRoomFor(int more) {
-      OptionalLong since = waitsSince;
-      if (since.isEmpty()) {
-        return true;
-      }
-      double seconds = (System.nanoTime() - since.getAsLong()) / 1e9;
-      return unseen.get() + more <= BETWEEN_LOOKS + WHILE_IT_WAITS * seconds;
     }
   }
 
@@ -108,7 +100,7 @@ public final class DeletedNames {
 
   /**
    * The same way for updates. Those that fail count, too: named may have taken them back. A zone
-   * that waits for its turn to be loaded anew takes few records; others are not sent.
+   * that waits for its turn to be loaded anew has {@link Rations}; what is beyond is not sent.
    */
   public Exchanger counting(Exchanger way) {
     return (update, timeout) -> {
@@ -118,7 +110,7 @@ public final class DeletedNames {
       }
       int names = UpdatedNames.madeAtMost(update);
       Watched it = watched(zone.get());
-      if (it != null && !it.hasRoomFor(names)) {
+      if (it != null && it.rations.filter(left -> !takes(left, update, names)).isPresent()) {
         throw new NotSentException(
             "zone %s has too many deleted names, and waits to be loaded anew"
                 .formatted(zone.get()));
@@ -129,6 +121,15 @@ public final class DeletedNames {
         count(zone.get(), names);
       }
     };
+  }
+
+  /** A key without rights makes no names, and has no part. */
+  private boolean takes(Rations rations, byte[] update, int names) {
+    return !(Peek.of(update) instanceof Peek.Readable seen)
+        || seen.tsigKey()
+            .filter(key -> zones.mayChange(key, seen.name()))
+            .map(key -> rations.take(key, names))
+            .orElse(true);
   }
 
   /**
@@ -204,13 +205,13 @@ public final class DeletedNames {
     }
     long left = Math.max(0, it.names + it.needed - (zones.namesEmptied(zone) - it.emptiedBefore));
     if (kept - left > mostBeside(it.names)) {
-      it.waitsSince = OptionalLong.of(System.nanoTime());
+      it.rations = Optional.of(new Rations(System::nanoTime));
       try (var _ = server.pauses().ofNoOther()) {
         if (zones.lifeOf(zone).equals(it.life)) {
           writer.writeAnd(zone, LONGEST, () -> countAndLoadAnew(zone, it));
         }
       } finally {
-        it.waitsSince = OptionalLong.empty();
+        it.rations = Optional.empty();
       }
     }
   }

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
@@ -36,10 +37,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 import org.xbill.DNS.ZoneTransferIn;
 
@@ -74,6 +77,11 @@ class DeletedNamesTest {
               @Override
               public long namesEmptied(Name zone) {
                 return emptied.get();
+              }
+
+              @Override
+              public boolean mayChange(Name key, Name zone) {
+                return key.equals(fixture.userKey.name());
               }
             });
   }
@@ -174,13 +182,24 @@ class DeletedNamesTest {
     try (var _ = server.pauses().allowed()) {
       round.start();
       await().atMost(LIMIT).until(() -> isWaitedFor(server.pauses()));
-      byte[] small = new Update(ZONE).toWire();
-      assertThat(deleted.counting((update, _) -> update).exchange(small, LIMIT)).isSameAs(small);
-      assertThatThrownBy(() -> change(Update::add)).isInstanceOf(NotSentException.class);
+      Exchanger way = deleted.counting((update, _) -> update);
+      way.exchange(deleting(MANY / 3, fixture.clusterKey), LIMIT); // it has no rights
+      way.exchange(deleting(Rations.AT_ONCE, fixture.userKey), LIMIT);
+      assertThatThrownBy(() -> way.exchange(deleting(MANY / 3, fixture.userKey), LIMIT))
+          .isInstanceOf(NotSentException.class);
     }
 
     assertThat(round.join(LIMIT)).isTrue();
-    change(Update::add);
+    deleted.counting((update, _) -> update).exchange(deleting(MANY / 3, fixture.userKey), LIMIT);
+  }
+
+  private static byte[] deleting(int times, TsigKey key) {
+    Update update = new Update(ZONE);
+    for (int i = 0; i < times; i++) {
+      update.delete(ZONE, Type.TXT);
+    }
+    update.setTSIG(key.tsig());
+    return update.toWire(Message.MAXLENGTH);
   }
 
   private static boolean isWaitedFor(Pauses pauses) throws InterruptedException {
