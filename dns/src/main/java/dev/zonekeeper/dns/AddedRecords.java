@@ -3,13 +3,18 @@ package dev.zonekeeper.dns;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.DNSSEC.Algorithm;
 import org.xbill.DNS.Type;
 
 /** The records that an UPDATE adds to its zone (RFC 2136 section 2.5.1). */
 public final class AddedRecords {
   private static final int CSYNC = 62;
   private static final int MOST_ASTERISKS = 2;
+
+  /** Octets before a URI's target, and before a key. */
+  private static final int FIXED_FIELDS = 4;
 
   /** An address in ip6.arpa has 34. */
   static final int MOST_LABELS = 39;
@@ -136,6 +141,52 @@ public final class AddedRecords {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Says that one is of a kind of which BIND 9.18 takes what 9.20 cannot read, if so: with such a
+   * record the whole zone would be gone after an upgrade. They are a URI without a target (RFC 7553
+   * section 4.4), and what has a private algorithm (RFC 4034 appendix A.1.1) that 9.18 does not
+   * check.
+   */
+  public static Optional<String> notForEveryBind(byte[] update) {
+    return notForEveryBind(update, AddedRecords::isAdded);
+  }
+
+  static Optional<String> notForEveryBind(byte[] message, Predicate<RecordCursor> which) {
+    RecordCursor record = new RecordCursor(message);
+    while (record.next()) {
+      Optional<String> odd = which.test(record) ? oddity(message, record) : Optional.empty();
+      if (odd.isPresent()) {
+        return Optional.of(
+            "it has a %s record %s, which not every version of BIND may read"
+                .formatted(Type.string(record.type()), odd.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> oddity(byte[] message, RecordCursor record) {
+    if (record.dataLength() < FIXED_FIELDS) {
+      return Optional.empty();
+    }
+    int data = record.dataAt();
+    return switch (record.type()) {
+      case Type.URI ->
+          record.dataLength() == FIXED_FIELDS ? Optional.of("without a target") : Optional.empty();
+      case Type.KEY, Type.DNSKEY, Type.CDNSKEY, NamesInData.RKEY ->
+          algorithmAmong(message[data + 3], Algorithm.PRIVATEOID);
+      case Type.RRSIG ->
+          algorithmAmong(message[data + 2], Algorithm.PRIVATEDNS, Algorithm.PRIVATEOID);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> algorithmAmong(byte algorithm, int... odd) {
+    return IntStream.of(odd)
+        .filter(one -> one == Byte.toUnsignedInt(algorithm))
+        .mapToObj(one -> "of the private algorithm " + one)
+        .findAny();
   }
 
   private static boolean isAdded(RecordCursor record) {

@@ -9,7 +9,8 @@ import org.xbill.DNS.Type;
 
 /**
  * Finds, in a full transfer from BIND, signatures and chains of NSEC3 for which one query or update
- * could take BIND many seconds. No zone may have those, signed or not.
+ * could take BIND many seconds, and records that another version could not read. No zone may have
+ * those, signed or not.
  */
 public final class SignatureLimits {
   /** With more, validators take a zone for unsigned (RFC 9276 appendix A). */
@@ -30,7 +31,10 @@ public final class SignatureLimits {
 
   /** Takes in the next message. */
   public void take(byte[] message) {
-    first = first.or(() -> AddedRecords.obsolete(message, _ -> true));
+    first =
+        first
+            .or(() -> AddedRecords.obsolete(message, _ -> true))
+            .or(() -> AddedRecords.notForEveryBind(message, _ -> true));
     RecordCursor record = new RecordCursor(message);
     while (record.next() && record.section() == RecordCursor.ANSWER) {
       if (first.isEmpty() && record.type() == Type.RRSIG && record.dataLength() >= 2) {

@@ -32,6 +32,28 @@ class SignatureLimitsTest {
     assertThat(limits.objection().orElseThrow()).contains("SIG record, which is obsolete");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "URI 1 1 \"\"",
+        "KEY 256 3 254 gA==",
+        "DNSKEY 256 3 254 gA==",
+        "CDNSKEY 256 3 254 gA==",
+        "TYPE57 \\# 5 000003fe03",
+        "RRSIG A 253 3 60 20330101000000 20230101000000 1 @ YWJj",
+        "RRSIG A 254 3 60 20330101000000 20230101000000 1 @ YWJj"
+      })
+  void norWhatALaterBindMayNotRead(String record) throws IOException {
+    take("a", "URI 1 1 \"x\"");
+    take("a", "KEY 256 254 13 gA==");
+    take("a", "RRSIG A" + SIGNATURE);
+    assertThat(limits.objection()).isEmpty();
+
+    take("b", record);
+
+    assertThat(limits.objection().orElseThrow()).contains("not every version of BIND");
+  }
+
   @Test
   void aNameHasSignaturesOfNoMoreTypesThanBindAllows() throws IOException {
     for (String owner : List.of("a", "b")) {

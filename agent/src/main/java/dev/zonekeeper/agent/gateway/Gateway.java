@@ -281,13 +281,14 @@ public final class Gateway {
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, NOT_TRANSFERABLE);
       return;
     }
-    Optional<String> tooSlow =
+    Optional<String> objection =
         AddedRecords.tooManyLabels(message)
             .or(() -> AddedRecords.tooLongAList(message))
             .or(() -> AddedRecords.obsolete(message))
+            .or(() -> AddedRecords.notForEveryBind(message))
             .or(() -> Lookups.tooManyOfDeepNames(message));
-    if (tooSlow.isPresent()) {
-      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, tooSlow.get());
+    if (objection.isPresent()) {
+      refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, objection.get());
       return;
     }
     if (largest >= 0

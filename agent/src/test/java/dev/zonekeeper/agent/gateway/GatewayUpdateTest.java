@@ -376,6 +376,19 @@ class GatewayUpdateTest {
   }
 
   @Test
+  void soIsAUriWithoutATargetButNotItsDeletion() throws Exception {
+    Member leader = scene.leader(patient());
+    Record uri = Record.newRecord(Wire.ZONE, Type.URI, DClass.IN, 60, new byte[] {0, 1, 0, 1});
+    Update update = new Update(Wire.ZONE);
+    update.delete(uri);
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.NOERROR);
+
+    update.add(uri);
+
+    assertThat(rcode(scene.tcp(leader).ask(update.toWire()))).isEqualTo(Rcode.REFUSED);
+  }
+
+  @Test
   void soIsASigRecordButNotItsDeletion() throws Exception {
     Member leader = scene.leader(patient());
     Record sig =
