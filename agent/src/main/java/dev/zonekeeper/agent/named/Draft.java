@@ -52,7 +52,7 @@ final class Draft {
 
   /**
    * Leaves out the options and the rules that are complained about; if it is about no rule, the
-   * zones; and without a word the option that some versions do not know.
+   * zones; and without a word the options that some versions do not know.
    *
    * @param file what the complaints call the text
    * @return whether there was anything that can be left out
@@ -66,7 +66,7 @@ final class Draft {
       Matcher parts = COMPLAINT.matcher(complaint);
       if (parts.matches() && parts.group(1).equals(file.toString())) {
         int line = Math.min(Integer.parseInt(parts.group(2)), lines.size()) - 1;
-        if (lines.get(line).startsWith(NamedConf.IF_KNOWN)) {
+        if (NamedConf.IF_KNOWN.contains(lines.get(line))) {
           comment(lines, line, 1);
           isOptionBad = true;
         } else if (lines.get(line).startsWith(NamedConf.ASKED)) {

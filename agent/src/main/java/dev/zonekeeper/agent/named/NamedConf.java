@@ -204,7 +204,7 @@ public final class NamedConf {
         .filter(line -> !asked.containsKey(line.strip().split(" ", 2)[0]))
         .forEach(line -> out.append(line).append('\n'));
     asked.forEach((name, value) -> out.append(asked(name, value)));
-    out.append(IF_KNOWN).append("0;\n");
+    IF_KNOWN.forEach(line -> out.append(line).append('\n'));
     out.append("};\n");
   }
 
@@ -288,11 +288,11 @@ public final class NamedConf {
   }
 
   /**
-   * Not known to all versions: those that are not have no such limit. It is off, since BIND counts
-   * types that are gone when it reads a journal, and would not load a zone that it had taken
-   * itself. The agent has the limit for clients.
+   * Lines that not all versions know; those that do not have no such check. With either BIND would
+   * not load a zone that it had taken: it counts types that are gone when it reads a journal (the
+   * agent has that limit for clients), and 9.20 refuses SVCB records that 9.18 takes.
    */
-  static final String IF_KNOWN = "  max-types-per-name ";
+  static final List<String> IF_KNOWN = List.of("  max-types-per-name 0;", "  check-svcb no;");
 
   /**
    * Seconds after which a secondary asks its primary for the serial although no NOTIFY came: 10,

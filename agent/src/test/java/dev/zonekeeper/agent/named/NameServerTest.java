@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,6 +116,22 @@ class NameServerTest {
 
     assertThat(server.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
     assertThat(NamedFixture.serial(server, ZONE)).hasValue(2);
+  }
+
+  /** RFC 9461 wants a dohpath in it, and so does BIND 9.20 unless it is told not to. */
+  @Test
+  void aZoneIsLoadedWithAnSvcbRecordThatAnEarlierVersionTakes() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    server.stop(LIMIT);
+    Files.writeString(
+        NamedFixture.files(settings).file(ZONE),
+        "_dns.ns 60 SVCB 1 doh.example. alpn=h2\n",
+        StandardOpenOption.APPEND);
+
+    server.start();
+
+    assertThat(server.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
   }
 
   @Test
