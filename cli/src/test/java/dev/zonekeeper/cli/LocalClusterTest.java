@@ -329,6 +329,9 @@ class LocalClusterTest {
         var seed = new Master(seeds.iterator().next().toString(), Name.fromString(name + "."))) {
       assertThat(seed.nextRecord()).isInstanceOf(SOARecord.class);
     }
+
+    assertThat(cli.run("key", "remove", name).exitCode()).isZero();
+    assertThat(cli.run("zone", "remove", name).exitCode()).isZero();
   }
 
   @Test
