@@ -552,6 +552,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         seen.map(l -> List.copyOf(l.inSyncNames())).orElse(List.of()),
         leads ? desk.committed() : Map.of(),
         member.lacking(),
+        follow.follower().refused(),
         leads ? member.wishes().status() : null,
         counters.limits().heldBack(),
         leads ? Duration.ZERO : follow.follower().lag());

@@ -31,6 +31,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,6 +212,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
         leader.lease().map(l -> List.copyOf(l.inSyncNames())).orElse(List.of()),
         Map.of(),
         Map.of(),
+        Set.of(),
         null,
         List.of(),
         follow.follower().lag());

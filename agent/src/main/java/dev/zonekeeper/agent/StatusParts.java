@@ -17,6 +17,9 @@ import org.xbill.DNS.Name;
 
 /** Puts a member's status together. */
 final class StatusParts {
+  private static final String REFUSED =
+      "its named does not take changes that the member has confirmed; its log says why";
+
   private StatusParts() {}
 
   static MemberStatus of(
@@ -29,6 +32,7 @@ final class StatusParts {
       List<String> inSync,
       Map<Name, ZoneSerial> committed,
       Map<Name, MemberZones.Lacking> lacking,
+      Set<Name> refused,
       ClusterFileStatus clusterFile,
       List<HeldBack> heldBack,
       Duration lag) {
@@ -39,13 +43,17 @@ final class StatusParts {
     }
     lacking.keySet().forEach(zone -> serials.remove(zone.toString(true)));
     Map<String, String> notServed = new TreeMap<>();
+    for (Name zone : refused) {
+      serials.remove(zone.toString(true));
+      notServed.put(zone.toString(true), REFUSED);
+    }
     for (Name zone : healthy ? named.zones() : Set.<Name>of()) {
       String name = zone.toString(true);
       if (!serials.containsKey(name)) {
         named
             .error(zone)
             .or(() -> Optional.ofNullable(lacking.get(zone)).map(MemberZones.Lacking::why))
-            .ifPresent(reason -> notServed.put(name, reason));
+            .ifPresent(reason -> notServed.putIfAbsent(name, reason));
       }
     }
     Map<String, Long> lines = new TreeMap<>();

@@ -238,7 +238,9 @@ public record ClusterStatus(
 
   private String remedy(MemberStatus member, String zone) {
     if (!member.leads()) {
-      return "It gets it from the leader once that serves it";
+      return leading().filter(leader -> leader.serials().containsKey(zone)).isPresent()
+          ? "It keeps asking the leader for it. If this stays, see that its disk has room, and that its BIND is the leader's version"
+          : "It gets it from the leader once that serves it";
     }
     List<String> holders = member.lastHeldBy().getOrDefault(zone, List.of());
     List<MemberStatus> others =

@@ -28,6 +28,9 @@ final class Backlog {
    */
   private static final long MOST_OCTETS = 2 << 20;
 
+  /** A named that has been given the changes so often, and has taken none, refuses them. */
+  private static final int MOST_OFFERS = 10;
+
   private record Unpulled(ChangeLog.Entry entry, long since, int octets) {
     Delta delta() {
       return entry.delta();
@@ -45,6 +48,9 @@ final class Backlog {
 
   /** Of some of this it is not known whether it is on the disk. */
   private boolean isDoubtful;
+
+  /** How often named has been given changes since it took one. */
+  private int offers;
 
   /**
    * Begins with what was found in the log.
@@ -73,6 +79,11 @@ final class Backlog {
 
   boolean isLong() {
     return unpulled.size() >= MANY;
+  }
+
+  /** Whether named keeps asking for what it has been given, as another version of BIND may. */
+  boolean isRefused() {
+    return offers >= MOST_OFFERS;
   }
 
   /** Whether the log may take a change of a leader of that epoch now. */
@@ -170,6 +181,7 @@ final class Backlog {
     while (!isEmpty() && served.isAtLeast(unpulled.getFirst().end())) {
       Unpulled first = unpulled.removeFirst();
       octets -= first.octets();
+      offers = 0;
       log.orElseThrow().remove(first.entry());
     }
     durable = durable.filter(d -> d.isAfter(served));
@@ -183,13 +195,16 @@ final class Backlog {
         || unpulled.stream().anyMatch(u -> startOf(u.delta()).equals(served));
   }
 
-  /** What leads from a serial to the end; empty if the serial is none of these. */
-  List<Delta> from(long serial) {
+  /** For named: what leads from a serial to the end; empty if the serial is none of these. */
+  List<Delta> offerFrom(long serial) {
     List<Delta> chain = new ArrayList<>();
     for (Unpulled each : unpulled) {
       if (!chain.isEmpty() || each.delta().from().getSerial() == serial) {
         chain.add(each.delta());
       }
+    }
+    if (!chain.isEmpty() && !isRefused()) {
+      offers++;
     }
     return chain;
   }
@@ -217,6 +232,7 @@ final class Backlog {
   private void forget() {
     unpulled.clear();
     octets = 0;
+    offers = 0;
     durable = Optional.empty();
     isDoubtful = false;
   }

@@ -461,6 +461,16 @@ final class FollowedZone implements Puller.Zone {
     }
   }
 
+  /** See {@link Backlog#isRefused}. */
+  boolean isRefused() {
+    lock.lock();
+    try {
+      return backlog.isRefused();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Whether it was found, since this member began to lead, that named's data is not all there. */
   boolean hasLost() {
     lock.lock();
@@ -514,7 +524,7 @@ final class FollowedZone implements Puller.Zone {
   List<Delta> changesFrom(long serial) {
     lock.lock();
     try {
-      List<Delta> logged = backlog.from(serial);
+      List<Delta> logged = backlog.offerFrom(serial);
       long end = logged.isEmpty() ? serial : logged.getLast().to().getSerial();
       List<Delta> more = goal.map(g -> deltas.between(end, g.serial().value())).orElse(List.of());
       if (!more.isEmpty()) {

@@ -265,7 +265,8 @@ public final class Follower {
 
   /**
    * This member leads: it confirms nothing until all is forgotten. Blocks until named has all that
-   * it has confirmed, but for zones that are {@link #damaged}.
+   * it has confirmed, but for zones that are {@link #damaged}. For those that are {@link #refused}
+   * it does not wait.
    *
    * @param namedAnswers if not, it is not waited for: another member can lead sooner
    * @return whether it came to that in time, or but for the same {@link #damaged} zones as the last
@@ -274,7 +275,7 @@ public final class Follower {
   public boolean lead(Duration atMost, BooleanSupplier namedAnswers) throws InterruptedException {
     zones.values().forEach(FollowedZone::lead);
     long deadline = System.nanoTime() + atMost.toNanos();
-    boolean hasAll = pulledAll(deadline, namedAnswers);
+    boolean hasAll = pulled(zone -> !zone.isRefused(), deadline, namedAnswers);
     if (!hasAll && deadline - System.nanoTime() > 0) {
       return false; // which says nothing of any zone
     }
@@ -287,10 +288,16 @@ public final class Follower {
 
   /** The zones of which named has not all that this member has confirmed. */
   public Set<Name> damaged() {
-    return zones.values().stream()
-        .filter(FollowedZone::isUnpulled)
-        .map(FollowedZone::name)
-        .collect(Collectors.toSet());
+    return zonesThat(FollowedZone::isUnpulled);
+  }
+
+  /** The zones of which named is given confirmed changes again and again, and takes none. */
+  public Set<Name> refused() {
+    return zonesThat(FollowedZone::isRefused);
+  }
+
+  private Set<Name> zonesThat(Predicate<FollowedZone> are) {
+    return zones.values().stream().filter(are).map(FollowedZone::name).collect(Collectors.toSet());
   }
 
   /** named shall have all that this member has confirmed: soon somebody may lead anew. */
@@ -304,14 +311,14 @@ public final class Follower {
    * @return whether it came to that in time
    */
   public boolean pulledAll(Duration atMost) throws InterruptedException {
-    return pulledAll(System.nanoTime() + atMost.toNanos(), () -> true);
+    return pulled(_ -> true, System.nanoTime() + atMost.toNanos(), () -> true);
   }
 
-  private boolean pulledAll(long deadline, BooleanSupplier namedAnswers)
+  private boolean pulled(Predicate<FollowedZone> which, long deadline, BooleanSupplier namedAnswers)
       throws InterruptedException {
     hurry();
     for (FollowedZone zone : zones.values()) {
-      if (!zone.pulledAll(deadline, namedAnswers)) {
+      if (which.test(zone) && !zone.pulledAll(deadline, namedAnswers)) {
         return false;
       }
     }

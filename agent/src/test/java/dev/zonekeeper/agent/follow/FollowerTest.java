@@ -107,6 +107,47 @@ class FollowerTest {
     }
   }
 
+  @Test
+  void who_is_to_lead_does_not_wait_for_a_zone_that_named_refuses() throws Exception {
+    serve("1");
+    giveNamedTheChange(10);
+
+    assertThat(follower.lead(Duration.ofSeconds(5), () -> true)).isTrue();
+
+    assertThat(follower.refused()).containsExactly(ZONE);
+    assertThat(follower.damaged()).containsExactly(ZONE);
+  }
+
+  @Test
+  void a_few_transfers_that_fail_are_waited_out() throws Exception {
+    serve("1");
+    giveNamedTheChange(9);
+
+    assertThat(follower.lead(Duration.ofMillis(100), () -> true)).isFalse();
+    assertThat(follower.refused()).isEmpty();
+  }
+
+  @Test
+  void what_named_refuses_stays_in_the_log_until_it_takes_it() throws Exception {
+    serve("1");
+    giveNamedTheChange(10);
+
+    assertThat(follower.pulledAll(Duration.ofMillis(100))).isFalse();
+    follower.zones(Map.of());
+    serve("1");
+    giveNamedTheChange(10);
+    named.serial = OptionalLong.of(SERIAL + 1);
+
+    assertThat(follower.pulledAll(Duration.ofSeconds(30))).isTrue();
+    assertThat(follower.refused()).isEmpty();
+  }
+
+  private void giveNamedTheChange(int times) {
+    for (int i = 0; i < times; i++) {
+      assertThat(follower.changesFrom(ZONE, SERIAL)).isNotEmpty();
+    }
+  }
+
   private void serve(String id) throws InterruptedException {
     follower.catalogHas(Map.of(ZONE, id));
     follower.zones(Map.of(ZONE, id));
