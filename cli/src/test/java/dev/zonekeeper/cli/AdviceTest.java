@@ -39,9 +39,19 @@ class AdviceTest {
   }
 
   private static MemberStatus having(ClusterFile.Member member, Map<String, Long> serials) {
+    boolean isPrimary = member.kind() == ClusterFile.Kind.PRIMARY;
+    return having(
+        member, isPrimary ? MemberStatus.STANDBY : MemberStatus.SECONDARY, serials, Map.of());
+  }
+
+  private static MemberStatus having(
+      ClusterFile.Member member,
+      String role,
+      Map<String, Long> serials,
+      Map<String, String> notServed) {
     return new MemberStatus(
         member,
-        member.kind() == ClusterFile.Kind.PRIMARY ? MemberStatus.STANDBY : MemberStatus.SECONDARY,
+        role,
         true,
         OptionalLong.empty(),
         OptionalLong.empty(),
@@ -52,7 +62,7 @@ class AdviceTest {
         List.of(),
         2,
         serials,
-        Map.of(),
+        notServed,
         Map.of(),
         Map.of(),
         null,
@@ -109,6 +119,24 @@ class AdviceTest {
         .contains("in sync: demo-primary-0 demo-primary-1 (at least")
         .containsPattern("demo-primary-1 +standby +NO +yes ")
         .containsPattern("demo-primary-2 +standby +yes +NO ");
+  }
+
+  @Test
+  void a_standby_that_lacks_a_zone_is_not_said_to_wait_for_a_leader_that_has_it() {
+    Optional<String> holder = Optional.of(FIRST.name());
+    Set<MemberId> inSync = Set.of(new MemberId(FIRST.name(), "this-disk"));
+    MemberStatus lacking = having(SECOND, MemberStatus.STANDBY, Map.of(), Map.of("a.test", "why"));
+    MemberStatus with = having(FIRST, MemberStatus.LEADER, Map.of("a.test", 1L), Map.of());
+    MemberStatus without = having(FIRST, MemberStatus.LEADER, Map.of(), Map.of());
+
+    assertThat(status(holder, inSync, with, lacking).damaged())
+        .singleElement()
+        .asString()
+        .startsWith("demo-primary-1 cannot serve a.test: why. It keeps asking the leader");
+    assertThat(status(holder, inSync, without, lacking).damaged())
+        .singleElement()
+        .asString()
+        .endsWith("once that serves it");
   }
 
   @Test
