@@ -31,4 +31,20 @@ class RationsTest {
     assertThat(rations.take(OTHER, Rations.AT_ONCE / 2)).isTrue();
     assertThat(rations.take(OTHER, 1)).isFalse();
   }
+
+  @Test
+  void keys_that_come_later_share_what_is_to_come_and_only_while_they_ask() {
+    assertThat(rations.take(OTHER, Rations.AT_ONCE)).isTrue();
+    for (int i = 1; i < 50; i++) {
+      assertThat(rations.take(Name.fromConstantString("k" + i + "."), 1)).isTrue();
+    }
+
+    now += Duration.ofSeconds(1).toNanos();
+    assertThat(rations.take(OTHER, Rations.EACH_SECOND / 50)).isTrue();
+    assertThat(rations.take(OTHER, 1)).isFalse();
+
+    now += Rations.ASKS.toNanos();
+    assertThat(rations.take(OTHER, Rations.EACH_SECOND * (int) Rations.ASKS.toSeconds())).isTrue();
+    assertThat(rations.take(OTHER, 1)).isFalse();
+  }
 }
