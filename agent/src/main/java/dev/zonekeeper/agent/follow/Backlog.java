@@ -49,8 +49,10 @@ final class Backlog {
   /** Of some of this it is not known whether it is on the disk. */
   private boolean isDoubtful;
 
-  /** How often named has been given changes since it took one. */
+  /** How often in a row named has been given the changes from the same serial on. */
   private int offers;
+
+  private long offeredFrom;
 
   /**
    * Begins with what was found in the log.
@@ -203,8 +205,9 @@ final class Backlog {
         chain.add(each.delta());
       }
     }
-    if (!chain.isEmpty() && !isRefused()) {
-      offers++;
+    if (!chain.isEmpty()) {
+      offers = serial == offeredFrom ? Math.min(offers + 1, MOST_OFFERS) : 1;
+      offeredFrom = serial;
     }
     return chain;
   }

@@ -269,6 +269,17 @@ class LoggedZoneTest {
   }
 
   @Test
+  void aNamedThatAsksForMoreEachTimeRefusesNothingThoughItDoesNotTellItsSerial() throws Exception {
+    zone.hold(changes.request(EPOCH, SERIAL, SERIAL + 20), LONG);
+
+    for (int i = 0; i < 20; i++) {
+      assertThat(zone.changesFrom(SERIAL + i)).isNotEmpty();
+    }
+
+    assertThat(zone.isRefused()).isFalse();
+  }
+
+  @Test
   void whoCannotPullAllDoesNotLead() throws Exception {
     zone.hold(changes.request(EPOCH, SERIAL, SERIAL + 1), LONG);
     zone.lead();
