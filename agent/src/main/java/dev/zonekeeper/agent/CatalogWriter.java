@@ -72,10 +72,15 @@ final class CatalogWriter {
     }
   }
 
-  /** Commits the next catalog, and then serves it. */
+  /**
+   * Commits the next catalog, and then serves it. That may have to wait for named, and members have
+   * dropped what goes by then: none must be in sync no more, or stay out, for such a zone.
+   */
   Catalog become(Catalog now, Catalog next)
       throws NotCommittedException, IOException, BadConfiguration, InterruptedException {
     commit(now, next);
+    Set<Name> staying = next.without(next.in(Stage.GONE).names()).names();
+    desk.goBy(new ZoneSerial(head.getSerial()), desk.zonesBut(staying), term);
     serve(next);
     return next;
   }

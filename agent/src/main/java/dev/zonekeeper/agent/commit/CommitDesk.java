@@ -222,7 +222,7 @@ public final class CommitDesk implements Commits {
    */
   public synchronized void zones(
       Collection<ZoneSpec> present, Set<Name> making, Set<Name> lacking) {
-    Set<Name> unseen = union(making, lacking);
+    Set<Name> unseen = new HashSet<>(union(making, lacking));
     hidden = union(hidden, unseen);
     Set<Name> gone = new HashSet<>(zones.keySet());
     for (ZoneSpec zone : present) {
@@ -232,11 +232,11 @@ public final class CommitDesk implements Commits {
         begin(zone, making.contains(zone.zone()));
       } else {
         committer.making(making.contains(zone.zone()));
-        committer.goesBy(Optional.empty());
+        committer.goesBy().ifPresent(_ -> unseen.add(zone.zone()));
       }
     }
     gone.forEach(zone -> zones.remove(zone).close("zone " + zone + " was removed"));
-    hidden = unseen;
+    hidden = Set.copyOf(unseen);
   }
 
   private static Set<Name> union(Set<Name> some, Set<Name> others) {
@@ -290,14 +290,15 @@ public final class CommitDesk implements Commits {
 
   /**
    * The catalog with that serial, committed or not, lacks these zones. Clients see them no more,
-   * and who has confirmed it need not hold them; until {@link #zones}, or the epoch's end.
+   * and who has confirmed it need not hold them; until the epoch's end. One that is made again is
+   * another.
    */
   public synchronized void goBy(ZoneSerial catalog, Set<Name> going, long thatEpoch) {
     if (isOpen(thatEpoch)) {
       hidden = union(hidden, going);
       zones.values().stream()
           .filter(zone -> going.contains(zone.zone()))
-          .forEach(zone -> zone.goesBy(Optional.of(catalog)));
+          .forEach(zone -> zone.goesBy(catalog));
     }
   }
 

@@ -102,8 +102,8 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return goesBy;
   }
 
-  void goesBy(Optional<ZoneSerial> catalog) {
-    goesBy = catalog;
+  void goesBy(ZoneSerial catalog) {
+    goesBy = Optional.of(catalog);
   }
 
   /** A term begins, or goes on in a higher epoch. */

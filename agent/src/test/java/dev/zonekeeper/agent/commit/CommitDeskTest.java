@@ -290,6 +290,35 @@ final class CommitDeskTest {
         });
   }
 
+  /** A change of keys that is ahead of its removal tells of the zones as they were. */
+  @Test
+  void a_zone_that_goes_keeps_none_from_coming_in_while_named_still_has_it() throws Exception {
+    member =
+        (name, request, timeout) -> {
+          if (request.zone().equals(ZONE)) {
+            throw new IOException("it has no such zone");
+          }
+          return confirmed(name, request, timeout);
+        };
+    ZoneSpec catalog = spec(ZoneSpec.CATALOG, 0);
+    List<ZoneSpec> asTheyWere = List.of(spec(ZONE, 0), catalog);
+    desk.zones(asTheyWere, Set.of(), Set.of());
+    desk.waitFor(Set.of(OTHER), 2);
+    desk.open(EPOCH);
+
+    desk.goBy(ZoneSerial.firstOf(EPOCH), Set.of(ZONE), EPOCH);
+    desk.zones(asTheyWere, Set.of(), Set.of());
+
+    assertThatThrownBy(() -> desk.failUnlessServed(ZONE)).hasMessageContaining("not served");
+    await()
+        .untilAsserted(() -> {
+          look();
+          assertThat(caughtUp).contains(OTHER);
+        });
+    desk.zones(List.of(spec(ZONE, 0).withId("another"), catalog), Set.of(), Set.of());
+    desk.failUnlessServed(ZONE);
+  }
+
   /** Commits wait for it until all others have kept that it is out. One of them may have died. */
   @Test
   void a_member_that_was_taken_out_and_is_waited_for_still_can_come_back() {
