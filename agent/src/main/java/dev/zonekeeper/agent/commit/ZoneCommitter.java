@@ -125,6 +125,7 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
   void close(String why) {
     term.locked(() -> {
       term.end(why);
+      goesBy = Optional.empty();
       waiters.failAll(why);
       line.forgetChanges();
       feeds.forgetAll();

@@ -319,6 +319,18 @@ final class CommitDeskTest {
     desk.failUnlessServed(ZONE);
   }
 
+  @Test
+  void a_zone_whose_removal_another_leader_has_taken_back_is_served_again() throws Exception {
+    member = CommitDeskTest::confirmed;
+    lead();
+    desk.goBy(ZoneSerial.firstOf(EPOCH), Set.of(ZONE), EPOCH);
+    desk.close("another leads");
+
+    desk.zones(List.of(spec(ZONE, 0)), Set.of(), Set.of());
+
+    desk.failUnlessServed(ZONE);
+  }
+
   /** Commits wait for it until all others have kept that it is out. One of them may have died. */
   @Test
   void a_member_that_was_taken_out_and_is_waited_for_still_can_come_back() {
