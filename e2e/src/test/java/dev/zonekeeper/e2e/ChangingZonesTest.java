@@ -265,6 +265,16 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
     assertThat(adding("@ NS ns.child")).isEqualTo("NOERROR");
   }
 
+  @Test
+  void below_a_wildcard_a_name_server_needs_an_address_of_its_own() throws Exception {
+    Path file = zoneFile("* A 192.0.2.1", 1);
+    cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(0);
+
+    assertThat(adding("@ NS ns2")).isEqualTo("REFUSED");
+    assertThat(adding("ns2 A 192.0.2.1")).isEqualTo("NOERROR");
+    assertThat(adding("@ NS ns2")).isEqualTo("NOERROR");
+  }
+
   /** The answer to one update with these records: owner, type, data. */
   private String adding(String... records) throws IOException {
     Name origin = Names.absolute(zone);

@@ -108,6 +108,11 @@ final class Doubts implements Exchanger {
     }
   }
 
+  /** Whether the zone may get anything that no query shows yet. */
+  boolean areOf(Name zone) {
+    return of(zone).findAny().isPresent();
+  }
+
   /** Whether the zone may get DS records, or NS records of its apex, that no query shows yet. */
   boolean areOfDsOrNs(Name zone) {
     return of(zone).anyMatch(doubt -> doubt.isOfDsOrNs);

@@ -5,6 +5,7 @@ import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
+import dev.zonekeeper.dns.ServerAddresses;
 import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
@@ -50,6 +51,11 @@ final class Safeguards {
       new ExtendedError(
           ExtendedError.PROHIBITED,
           "a name server of the zone would have a DS record, and BIND might not load it again");
+
+  private static final ExtendedError SERVER_ON_WILDCARD =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "a name server of the zone would have no address of its own: a wildcard's does not do");
 
   private static final ExtendedError TOO_MANY_NAME_SERVERS =
       new ExtendedError(
@@ -151,6 +157,8 @@ final class Safeguards {
         why = TOO_MANY_NAME_SERVERS;
       } else if (largeChanges.isTooLarge(update, arrived)) {
         why = TOO_LARGE;
+      } else if (hasRights(update) && leavesServerToWildcard(update, arrived)) {
+        why = SERVER_ON_WILDCARD;
       } else if (mayHaveTooManyTypes
           && !rareTypes.fit(update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
         why = TOO_MANY_RARE_TYPES;
@@ -243,6 +251,7 @@ final class Safeguards {
           && largeChanges.changeFewTogether(updates)
           && (!ds.isConcerned() || hasRights(first))
           && !givesDsToNameServer(first, ds, now)
+          && !(hasRights(first) && serversAfter(updates).areAnyAtRisk())
           && largeRrsets.admit(updates, now);
     } catch (IOException e) {
       return false;
@@ -297,5 +306,42 @@ final class Safeguards {
       zones.at(zone, zone, Type.NS).ifPresent(ds::take);
     }
     return ds.found().isPresent();
+  }
+
+  /**
+   * @throws IOException also if that depends on what named may yet apply
+   */
+  private ServerAddresses serversAfter(List<ClientUpdate> updates)
+      throws IOException, InterruptedException {
+    Name zone = updates.getFirst().zone();
+    ServerAddresses servers = new ServerAddresses(zone);
+    updates.forEach(update -> servers.takeChanges(update.message()));
+    if (servers.isConcerned()) {
+      if (doubts.areOfDsOrNs(zone)) {
+        throw new IOException("named may yet apply a change of DS or NS records");
+      }
+      zones.at(zone, zone, Type.NS).ifPresent(servers::takeServers);
+    }
+    if ((servers.areAnyAtRisk() || servers.addsWildcard()) && doubts.areOf(zone)) {
+      throw new IOException("named may yet apply an earlier update of the zone");
+    }
+    return servers;
+  }
+
+  /** Only a transfer tells an address of its own from that of a wildcard, or shows glue. */
+  private boolean leavesServerToWildcard(ClientUpdate update, long arrived)
+      throws IOException, InterruptedException {
+    ServerAddresses servers = serversAfter(List.of(update));
+    if (!servers.areAnyAtRisk()) {
+      return false;
+    }
+    List<Name> wildcards = servers.wildcards();
+    Questions questions = looks.questions(update, wildcards.size());
+    if (questions.allAt(wildcards, Type.ANY, servers::takeWildcard)
+        && !servers.mayOneDependOnWildcard()) {
+      return false;
+    }
+    return looks.lookAtAll(update, questions, arrived, servers::takeTransferred)
+        && servers.mayOneDependOnWildcard();
   }
 }

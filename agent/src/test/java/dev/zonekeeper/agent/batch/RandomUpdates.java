@@ -196,11 +196,17 @@ public final class RandomUpdates {
     };
   }
 
-  /** A cluster refuses a DS record at one of the zone's name servers; a bare named takes it. */
+  /**
+   * A cluster refuses a DS record at one of the zone's name servers, and one that has its address
+   * from a wildcard; a bare named takes both. The wildcard below b is above none of them.
+   */
   private String dataFor(Name name) {
     String data = data();
     boolean mayBeServer = name.toString().toLowerCase(Locale.ROOT).startsWith("ns");
-    return mayBeServer && data.startsWith("DS ") ? dataFor(name) : data;
+    boolean isAboveServers = name.isWild() && name.labels() == ZONE.labels() + 1;
+    return (mayBeServer && data.startsWith("DS ")) || (isAboveServers && data.startsWith("A"))
+        ? dataFor(name)
+        : data;
   }
 
   private Record withData(Name name, String text, int dclass, long ttl) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
@@ -180,6 +181,40 @@ class SafeguardedBatchesTest extends WithBatches {
 
     assertThatThrownBy(() -> commit(Updates.signed(ds))).isInstanceOf(NotSentException.class);
     assertThat(read(commit(Updates.adding("a"))).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void nor_is_an_address_deleted_which_may_be_its_last() throws Exception {
+    Update server = new Update(NamedFixture.ZONE);
+    server.add(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")));
+    leaveInDoubt(Updates.signed(server));
+
+    assertThatThrownBy(() -> commit(Updates.deleting("ns"))).isInstanceOf(NotSentException.class);
+  }
+
+  @Test
+  void nor_that_of_a_name_server_while_a_wildcard_may_come() throws Exception {
+    soa.has(List.of(new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns"))));
+    Update wildcard = new Update(NamedFixture.ZONE);
+    wildcard.add(Updates.name("*"), Type.A, 60, "192.0.2.1");
+    leaveInDoubt(Updates.signed(wildcard));
+
+    assertThatThrownBy(() -> commit(Updates.deleting("ns"))).isInstanceOf(NotSentException.class);
+    assertThat(read(commit(Updates.deleting("a"))).getRcode()).isEqualTo(Rcode.NOERROR);
+  }
+
+  @Test
+  void a_name_server_is_not_left_to_a_wildcard_in_company_either() throws Exception {
+    soa.has(
+        List.of(
+            new NSRecord(NamedFixture.ZONE, DClass.IN, 60, Updates.name("ns")),
+            new ARecord(Updates.name("*"), DClass.IN, 60, new byte[4])));
+
+    List<FutureTask<byte[]>> answers =
+        atOnce(List.of(Updates.adding("first"), Updates.deleting("ns"), Updates.deleting("b")));
+
+    assertThat(read(answers.get(1).get()).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(read(answers.get(2).get()).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
   /**
