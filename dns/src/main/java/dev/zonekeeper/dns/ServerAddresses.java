@@ -24,30 +24,29 @@ public final class ServerAddresses {
     private final Set<Integer> deletedTypes = new HashSet<>();
     private final Set<ByteBuffer> deletedAddresses = new HashSet<>();
 
-    /** Those that it has in the end, or else a CNAME record, which named does not overlook. */
-    private final Set<ByteBuffer> given = new HashSet<>();
+    /**
+     * The types of address that were added, and nothing deleted since. named passes over an
+     * addition beside a CNAME record, which it does not overlook, or if the RRset is as large as
+     * the key's rule lets it be.
+     */
+    private final Set<Integer> given = new HashSet<>();
 
     /** Whatever follows. */
     private boolean addsAddress;
 
-    void add(ByteBuffer address) {
-      given.add(address);
+    void addAddress(int type) {
+      given.add(type);
       addsAddress = true;
     }
 
-    void delete(ByteBuffer address) {
+    void deleteAddress(int type, ByteBuffer address) {
       deletedAddresses.add(address);
-      given.remove(address);
+      given.remove(type);
     }
 
-    /** Beside a CNAME record named has passed over the addresses, and now that may go, too. */
     void delete(int type) {
       deletedTypes.add(type);
-      if (isAddress(type)) {
-        given.removeIf(address -> (address.remaining() == Integer.BYTES) == (type == Type.A));
-      } else if (type != Type.NS) {
-        given.clear();
-      }
+      given.removeIf(ofAddress -> type == ofAddress || type == Type.CNAME || type == Type.ANY);
     }
 
     boolean deletes(int type) {
@@ -107,10 +106,10 @@ public final class ServerAddresses {
     Changes there = changes.computeIfAbsent(owner, _ -> new Changes());
     boolean isOfAddress = isAddress(change.type());
     if (isOfAddress && change.dclass() == DClass.IN) {
-      there.add(data(update, change));
+      there.addAddress(change.type());
       addsWildcard |= owner.isWild();
     } else if (isOfAddress && change.dclass() == DClass.NONE) {
-      there.delete(data(update, change));
+      there.deleteAddress(change.type(), data(update, change));
     } else if (change.dclass() != DClass.IN) {
       there.delete(change.type());
     }
@@ -147,18 +146,26 @@ public final class ServerAddresses {
     }
   }
 
-  /** The last one is never deleted (RFC 2136 section 3.4.2.4). */
+  /**
+   * Those that it may have in the end. The last one is never deleted (RFC 2136 section 3.4.2.4),
+   * and those that were to take its place may have been passed over.
+   */
   private Set<Name> after(Set<Name> before) {
-    Set<Name> servers = NameMap.newSet();
-    servers.addAll(before);
+    Set<Name> possible = NameMap.newSet();
+    Set<Name> certain = NameMap.newSet();
+    possible.addAll(before);
+    certain.addAll(before);
     for (ServerChange change : ofServers) {
       if (change.isAdded()) {
-        servers.add(change.server());
-      } else if (servers.size() > 1) {
-        servers.remove(change.server());
+        possible.add(change.server());
+      } else {
+        certain.remove(change.server());
+        if (!certain.isEmpty()) {
+          possible.remove(change.server());
+        }
       }
     }
-    return servers;
+    return possible;
   }
 
   /** Its address, the delegation below which it needs none, or a wildcard with another above. */

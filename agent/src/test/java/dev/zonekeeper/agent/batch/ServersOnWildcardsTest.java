@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -54,10 +55,12 @@ class ServersOnWildcardsTest extends WithBatches {
           * TXT a; ns A 0.0.0.2                            | + @ NS ns                         | 0
           * A 0.0.0.1; @ NS ns                             | + @ NS ns                         | 0
           * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | - ns A; + ns A 0.0.0.3            | 0
-          * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | + ns A 0.0.0.3; - ns A 0.0.0.2    | 0
+          * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | - ns A 0.0.0.2; + ns A 0.0.0.3    | 0
           * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | + ns A 0.0.0.3; - ns AAAA         | 0
           * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | - *; - a                          | 0
-          * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | + @ NS a.org.; - @ NS ns; - ns    | 0
+          * A 0.0.0.1; @ NS ns; @ NS a.org.; ns A 0.0.0.2  | - @ NS ns; - ns                   | 0
+          * A 0.0.0.1; @ NS ns; ns A 0.0.0.2               | + @ NS a.org.; - @ NS ns          | 0
+          * TXT a; @ NS ns; ns A 0.0.0.2                   | + ns A 0.0.0.3; - ns A 0.0.0.2    | 0
           * A 0.0.0.1; ns A 0.0.0.1                        | + @ NS ns                         | 1
           * A 0.0.0.1; @ NS ns; ns A 0.0.0.2; ns A 0.0.0.3 | - ns A 0.0.0.2                    | 1
           * A 0.0.0.1; @ NS ns; ns A 0.0.0.2; ns AAAA ::2  | - ns A                            | 1
@@ -66,6 +69,14 @@ class ServersOnWildcardsTest extends WithBatches {
       throws Exception {
     assertThat(rcodeOf(zone, changes)).isEqualTo(Rcode.NOERROR);
     assertThat(soa.transfers()).isEqualTo(looks);
+  }
+
+  /** With a rule such as {@code zonesub A(1) NS(1)} named passes over these additions. */
+  @ParameterizedTest
+  @ValueSource(strings = {"+ ns A 0.0.0.3; - ns A 0.0.0.2", "+ @ NS a.org.; - @ NS ns; - ns"})
+  void what_is_added_before_the_last_one_is_deleted_does_not_count(String changes)
+      throws Exception {
+    assertThat(rcodeOf("* A 0.0.0.1; @ NS ns; ns A 0.0.0.2", changes)).isEqualTo(Rcode.REFUSED);
   }
 
   private int rcodeOf(String zone, String changes) throws Exception {
