@@ -230,6 +230,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 batch -> counters.together(batch.size()),
                 zone -> counters.limits().reached(AtLimit.Limit.CHANGES, () -> "zone " + zone)),
             forQueries,
+            parts.local().references(),
             replies,
             named::answered,
             growth::isFull,

@@ -25,6 +25,21 @@ public final class AliasedAnswer {
   }
 
   /**
+   * Whether an answer is a referral (RFC 9499 section 4), also after aliases, or is truncated.
+   *
+   * @param answer a message with a whole header
+   */
+  public static boolean mayBeReferral(byte[] answer) {
+    RecordCursor cursor = new RecordCursor(answer);
+    while (cursor.next() && cursor.section() <= RecordCursor.AUTHORITY) {
+      if (cursor.section() == RecordCursor.AUTHORITY && cursor.type() == Type.NS) {
+        return true;
+      }
+    }
+    return Wire.isTruncated(answer);
+  }
+
+  /**
    * The name servers in an answer: it has their addresses, too, if there are any.
    *
    * @param answer a message with a whole header

@@ -1,7 +1,9 @@
 package dev.zonekeeper.dns;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import org.xbill.DNS.Name;
 
 /**
  * What {@code named} has to look up for an UPDATE, though it changes nothing: the owner of each
@@ -17,6 +19,19 @@ public final class Lookups {
   /** How many; that of a name of up to 7 labels counts once, up to 15 four times, and so on. */
   static int of(byte[] update) {
     return sum(update, labels -> EmptiedNames.weightOfDepth(labels + 1));
+  }
+
+  /** How often each name is looked up, whatever its labels. */
+  public static Map<Name, Integer> ofEach(byte[] update) {
+    Map<Name, Integer> each = new NameMap<>();
+    RecordCursor record = new RecordCursor(update);
+    while (record.next() && record.section() != RecordCursor.ADDITIONAL) {
+      Name owner = record.owner();
+      if (owner != null) {
+        each.merge(owner, 1, Integer::sum);
+      }
+    }
+    return each;
   }
 
   /** Says that more than 20 of its records have an owner with more than 39 labels, if so. */

@@ -72,10 +72,12 @@ public final class UpdateExtent {
 
   /** The same of each name that it changes. */
   public static Map<Name, Integer> mostOfEach(byte[] update) {
-    Map<Name, Integer> each = new NameMap<>();
-    new UpdateExtent(update, MOST_OF_A_TYPE, MOST_OF_A_NAME)
-        .count((name, records) -> each.merge(name, records, Integer::sum));
-    return each;
+    return mostOfEach(update, MOST_OF_A_NAME);
+  }
+
+  /** The same in a zone of which no name has more than so many records. */
+  public static Map<Name, Integer> mostOfEach(byte[] update, int ofAName) {
+    return new UpdateExtent(update, Math.min(ofAName, MOST_OF_A_TYPE), ofAName).ofEach();
   }
 
   /**
@@ -163,6 +165,13 @@ public final class UpdateExtent {
     long[] all = new long[1];
     count((name, records) -> all[0] += records);
     return Math.clamp(all[0], 0, Integer.MAX_VALUE);
+  }
+
+  /** In the place of {@link #records}: the same of each name that it changes. */
+  public Map<Name, Integer> ofEach() {
+    Map<Name, Integer> each = new NameMap<>();
+    count((name, records) -> each.merge(name, records, Integer::sum));
+    return each;
   }
 
   private void count(ObjIntConsumer<Name> changed) {

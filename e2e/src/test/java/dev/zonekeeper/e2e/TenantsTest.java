@@ -8,6 +8,7 @@ import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -23,8 +24,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /** One client takes too much, or has a broken key, and the others go on. */
@@ -135,6 +144,46 @@ final class TenantsTest {
               Metrics.of(leader).sum("zonekeeper_held_back", "\"old_versions\",who=\"key slow.\"")
                   == 1);
     }
+  }
+
+  /** named passes them all for each change of an update that it takes back. */
+  @ParameterizedTest
+  @ValueSource(ints = {Type.AXFR, Type.A})
+  void versions_that_a_transfer_or_a_referral_keeps_go_before_they_are_too_many(int asked) {
+    ClusterStatus status = cluster.status();
+    var leader = status.member(status.leader()).dnsAddress();
+    UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
+    String zone = ZONES.get(asked == Type.A ? 1 : 2);
+    Name name = Names.absolute("x." + zone);
+    Record address = new ARecord(name, DClass.IN, 60, InetAddress.getLoopbackAddress());
+    Update before = new Update(Names.absolute(zone));
+    before.add(address);
+    if (asked == Type.A) {
+      before.add(new NSRecord(name, DClass.IN, 60, name));
+    }
+    assertThat(Updates.sendOverTcp(leader, Updates.signed(before, key))).isEqualTo("NOERROR");
+    Update inVain = new Update(Names.absolute(zone));
+    for (int i = 0; i < 1_500; i++) {
+      inVain.delete(address);
+      inVain.add(address);
+    }
+    byte[] question =
+        asked == Type.A
+            ? Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire()
+            : Updates.transfer(key, zone);
+
+    await("it is loaded anew")
+        .atMost(LocalCluster.HEALING)
+        .until(() -> {
+          Updates.sendOverTcp(leader, question);
+          Updates.sendOverTcp(leader, Updates.signed(inVain, key));
+          return cluster.logs().sinceMark(1000).contains(zone + ".: loaded anew");
+        });
+
+    Update after = new Update(Names.absolute(zone));
+    after.present(name, Type.A);
+    after.add(new TXTRecord(Names.absolute("after." + zone), DClass.IN, 60, "x"));
+    assertThat(Updates.sendOverTcp(leader, Updates.signed(after, key))).isEqualTo("NOERROR");
   }
 
   @Test

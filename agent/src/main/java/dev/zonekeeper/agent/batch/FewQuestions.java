@@ -116,6 +116,17 @@ final class FewQuestions implements NamedZones {
     return zones.hasLongRecords(zone);
   }
 
+  /** Without a place: it is asked for each batch, and seldom has a question for named. */
+  @Override
+  public boolean mayKeepVersions(Name zone) throws IOException, InterruptedException {
+    return zones.mayKeepVersions(zone);
+  }
+
+  @Override
+  public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
+    zones.loadAnew(zone, then);
+  }
+
   @Override
   public void transfer(Name zone, Consumer<byte[]> onMessage) throws IOException {
     zones.transfer(

@@ -36,6 +36,16 @@ public interface NamedZones {
     return false;
   }
 
+  /** Whether named may keep all versions of some names of the zone now. */
+  boolean mayKeepVersions(Name zone) throws IOException, InterruptedException;
+
+  /**
+   * Blocks until named has loaded the zone anew, without those versions.
+   *
+   * @param then run before the zone's next update
+   */
+  void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException;
+
   /**
    * Hands over all that a zone has, in the messages of an AXFR.
    *

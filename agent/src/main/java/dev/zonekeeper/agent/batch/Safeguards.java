@@ -96,6 +96,7 @@ final class Safeguards {
   private final Rights rights;
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
+  private final KeptVersions versions;
   private final PolicyWork policy;
   private final RareTypes rareTypes = new RareTypes();
   private final Doubts doubts;
@@ -120,6 +121,7 @@ final class Safeguards {
     this.pauses = new BatchPauses(nanoTime);
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
+    this.versions = new KeptVersions(zones, looks, Thread::startVirtualThread, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;
@@ -130,7 +132,7 @@ final class Safeguards {
    * What to answer to such an update; empty if it may go to named. To be asked when no other update
    * of the zone is at named: what that adds would not be counted.
    *
-   * @throws NotSentException it is not known whether it is one
+   * @throws NotSentException it is not known whether it is one, or it has to wait
    */
   Optional<byte[]> refusal(ClientUpdate update) throws NotSentException, InterruptedException {
     long arrived = nanoTime.getAsLong();
@@ -162,6 +164,9 @@ final class Safeguards {
       } else if (mayHaveTooManyTypes
           && !rareTypes.fit(update.zone(), TypesAtNames.addedBy(update.message()).all(), arrived)) {
         why = TOO_MANY_RARE_TYPES;
+      } else if (hasRights(update) && !versions.admit(List.of(update), arrived)) {
+        onRefused.accept(update.zone());
+        throw new IOException("named keeps too many versions of one of its names for now");
       } else if (!largeRrsets.admit(List.of(update), arrived)) {
         why = TOO_MANY_COPIES;
       } else {
@@ -252,6 +257,7 @@ final class Safeguards {
           && (!ds.isConcerned() || hasRights(first))
           && !givesDsToNameServer(first, ds, now)
           && !(hasRights(first) && serversAfter(updates).areAnyAtRisk())
+          && (!hasRights(first) || versions.admit(updates, now))
           && largeRrsets.admit(updates, now);
     } catch (IOException e) {
       return false;

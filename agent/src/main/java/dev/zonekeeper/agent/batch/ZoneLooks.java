@@ -138,13 +138,21 @@ final class ZoneLooks {
 
   /** How many records an update changes at most, as far as is known without another look. */
   int mostChangedBy(ClientUpdate update) throws IOException, InterruptedException {
-    Look last = looks.get(update.zone());
+    int ofAName = mostOfAName(update.zone());
+    return ofAName < UpdateExtent.MOST_OF_A_NAME
+        ? UpdateExtent.most(update.message(), ofAName)
+        : update.mostChanged();
+  }
+
+  /** How many records a name of the zone has at most, as far as is known without another look. */
+  int mostOfAName(Name zone) throws IOException, InterruptedException {
+    Look last = looks.get(zone);
     boolean holds =
         last != null
             && last.ofAName < UpdateExtent.MOST_OF_A_NAME
             && last.serial.isPresent()
-            && serial(update.zone()).filter(last.serial.get()::isOfEpochOf).isPresent();
-    return holds ? UpdateExtent.most(update.message(), (int) last.ofAName) : update.mostChanged();
+            && serial(zone).filter(last.serial.get()::isOfEpochOf).isPresent();
+    return holds ? (int) last.ofAName : UpdateExtent.MOST_OF_A_NAME;
   }
 
   private Optional<ZoneSerial> serial(Name zone) throws IOException, InterruptedException {

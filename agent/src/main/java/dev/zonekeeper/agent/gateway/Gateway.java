@@ -112,6 +112,7 @@ public final class Gateway {
    * @param forUpdates the way through this member's named, on connections that no crowd of queries
    *     has
    * @param forQueries connections to the same named, for queries and transfers
+   * @param references is told of the queries and transfers
    * @param zones the zones of the cluster, as they are when it is asked
    * @param isFull whether a zone may take no more records now
    * @param isMemoryTight whether named is near to having so much memory that zones are full
@@ -123,6 +124,7 @@ public final class Gateway {
       Forwarding forwarding,
       Updates forUpdates,
       DnsPool forQueries,
+      References references,
       Replies replies,
       Supplier<Set<Name>> zones,
       Predicate<Name> isFull,
@@ -139,8 +141,16 @@ public final class Gateway {
     this.updates = new UpdatePath(route, relay, commits, forUpdates, settings, counters);
     this.queries =
         new QueryPath(
-            toAsk, commits, new ServedZones(zones), forQueries, settings, counters, nanoTime);
-    this.oldVersions = new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits());
+            toAsk,
+            commits,
+            new ServedZones(zones),
+            forQueries,
+            references,
+            settings,
+            counters,
+            nanoTime);
+    this.oldVersions =
+        new OldVersions(references, isMemoryTight, commits::namesEmptied, counters.limits());
     this.transfers =
         new TransferPath(
             toAsk, commits, forQueries, oldVersions, replies, settings, counters, nanoTime);

@@ -66,6 +66,7 @@ final class QueryPath {
   private final LeaderRoute route;
   private final Commits commits;
   private final ServedZones zones;
+  private final References references;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final QueryLanes lanes;
@@ -97,12 +98,14 @@ final class QueryPath {
       Commits commits,
       ServedZones zones,
       DnsPool named,
+      References references,
       GatewaySettings settings,
       GatewayCounters counters,
       LongSupplier nanoTime) {
     this.route = route;
     this.commits = commits;
     this.zones = zones;
+    this.references = references;
     this.settings = settings;
     this.counters = counters;
     int most = settings.queriesInFlight();
@@ -163,6 +166,7 @@ final class QueryPath {
     } catch (OutcomeUnknownException e) {
       return unanswered(query, e);
     }
+    zones.askedBy(query).forEach(zone -> references.answered(zone, answer));
     int taken = answer.length > FEW_OCTETS ? answer.length : 0;
     if (!octets.tryAcquire(taken)) {
       return Answer.notTaken("too many long answers wait for a commit");

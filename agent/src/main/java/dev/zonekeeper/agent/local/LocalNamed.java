@@ -6,8 +6,10 @@ import dev.zonekeeper.agent.batch.NamedZones;
 import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
+import dev.zonekeeper.agent.gateway.References;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedConf;
+import dev.zonekeeper.agent.named.Reloads;
 import dev.zonekeeper.agent.named.ZoneFiles;
 import dev.zonekeeper.agent.named.ZoneWriter;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -77,6 +79,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   private static final int SHORT_READ = 64 * 1024;
 
   private final Semaphore longReads = new Semaphore(LONG_READS, true);
+  private final References references = new References(System::nanoTime);
   private final NameServer server;
   private final ZoneFiles files;
   private final ZoneWriter writer;
@@ -99,6 +102,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   /** Whether named has a question or a transfer of this one's to answer over TCP. */
   public boolean isInUse() {
     return pool.isInUse();
+  }
+
+  /** To be told of what others ask of this named. */
+  public References references() {
+    return references;
   }
 
   /** A new signer each time: they are not for use by several threads at once. */
@@ -142,6 +150,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   private byte[] ask(Name zone, Name owner, int type) throws IOException, InterruptedException {
     Question question = new Question(owner, type);
     byte[] answer = udp.exchange(question.query(), ANSWER_LIMIT);
+    references.answered(zone, answer);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
     boolean isShort =
         isWhole && answer.length <= SHORT_ANSWER && RrsetCopies.dataIn(answer) <= SHORT_ANSWER;
@@ -167,6 +176,16 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   @Override
   public boolean hasLongRecords(Name zone) {
     return files.loadTimes().mayMeetLongRecords(zone);
+  }
+
+  @Override
+  public boolean mayKeepVersions(Name zone) throws IOException, InterruptedException {
+    return references.mayExist(zone, () -> soa(zone).map(SOARecord::getSerial));
+  }
+
+  @Override
+  public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
+    new Reloads(server, files).loadAnew(zone, then);
   }
 
   @Override

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,8 +40,6 @@ public final class DeletedNames {
   private static final long SMALL_JOURNAL = 16L * MOST;
 
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
-  private static final Duration LONGEST = Duration.ofMinutes(1);
-  private static final Duration LOOK_WHILE_LOADING = Duration.ofMillis(5);
 
   /** What the leader knows of its zones. */
   public interface Zones {
@@ -85,6 +82,7 @@ public final class DeletedNames {
   private final NameServer server;
   private final ZoneFiles files;
   private final ZoneWriter writer;
+  private final Reloads reloads;
   private final NameCounts counts;
   private final Zones zones;
   private final Map<Name, Watched> watched = new ConcurrentHashMap<>();
@@ -94,6 +92,7 @@ public final class DeletedNames {
     this.server = server;
     this.files = files;
     this.writer = new ZoneWriter(server, files);
+    this.reloads = new Reloads(server, files);
     this.counts = new NameCounts(server, files);
     this.zones = zones;
   }
@@ -208,7 +207,7 @@ public final class DeletedNames {
       it.rations = Optional.of(new Rations(System::nanoTime));
       try (var _ = server.pauses().ofNoOther()) {
         if (zones.lifeOf(zone).equals(it.life)) {
-          writer.writeAnd(zone, LONGEST, () -> countAndLoadAnew(zone, it));
+          writer.writeAnd(zone, Reloads.LONGEST, () -> countAndLoadAnew(zone, it));
         }
       } finally {
         it.rations = Optional.empty();
@@ -224,7 +223,7 @@ public final class DeletedNames {
     it.names = counts.inFile(zone);
     long deleted = counts.kept(zone) - it.names - it.needed;
     if (deleted > mostBeside(it.names) / 2 && zones.lifeOf(zone).equals(it.life)) {
-      loadAnew(zone, files.loadTimes().anew(zone));
+      reloads.ofWritten(zone, files.loadTimes().anew(zone));
       it.needed = Math.max(0, counts.kept(zone) - it.names);
       LOG.debug("zone {}: loaded anew, without {} deleted names", zone, deleted);
     }
@@ -239,77 +238,5 @@ public final class DeletedNames {
     ZoneSerial saved = new ZoneSerial(files.savedSerial(zone).orElse(0));
     int deleted = JournalChanges.namesDeleted(files.journal(zone), saved);
     return Math.max(0, counts.inFile(zone) - deleted);
-  }
-
-  /**
-   * named loads the file alone then, without the journal. So that has to be whole when the zone is
-   * frozen: that it stands still does not keep every update away. A named that is left with the
-   * zone frozen, or an older one, is killed: another member leads then.
-   */
-  void loadAnew(Name zone, Duration atMost) throws IOException, InterruptedException {
-    OptionalLong pid = server.pid();
-    try {
-      server.rndc().freeze(zone);
-    } catch (RndcException e) {
-      if (e.refused()) {
-        throw e;
-      }
-      throw kill(pid, e);
-    }
-    try {
-      ZoneSerial before = writer.writeFrozen(zone, atMost);
-      files.renew(zone); // it loads no file that is older than what it has
-      thaw(zone, atMost);
-      var now = server.serials(Set.of(zone), atMost).get(zone);
-      if (now != null && !now.isAtLeast(before)) {
-        throw new IOException("it has loaded an older state of zone " + zone);
-      }
-    } catch (IOException e) {
-      throw isGone(zone) ? e : kill(pid, e);
-    }
-  }
-
-  /** A zone that is removed meanwhile leaves nothing frozen. */
-  private boolean isGone(Name zone) throws InterruptedException {
-    try {
-      return !server.has(zone, LONGEST);
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /** named refuses the one or the other when the zone is gone, or a secondary by now. */
-  private void thaw(Name zone, Duration atMost) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
-    boolean isLoading = unlessRefused(() -> server.rndc().thaw(zone)).isPresent();
-    while (unlessRefused(() -> server.rndc().zoneStatus(zone)).orElse("").contains("frozen: yes")) {
-      if (!isLoading || System.nanoTime() - deadline >= 0) {
-        throw new IOException("it does not load zone " + zone);
-      }
-      Thread.sleep(LOOK_WHILE_LOADING);
-    }
-  }
-
-  private interface Command {
-    String run() throws RndcException;
-  }
-
-  private static Optional<String> unlessRefused(Command command) throws RndcException {
-    try {
-      return Optional.of(command.run());
-    } catch (RndcException e) {
-      if (e.refused()) {
-        return Optional.empty();
-      }
-      throw e;
-    }
-  }
-
-  private IOException kill(OptionalLong pid, IOException why) {
-    if (pid.isPresent() && server.pid().equals(pid)) {
-      LOG.warn("killing named, which may take no more updates: {}", why.getMessage());
-      server.kill();
-    }
-    return why;
   }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Keeps the commands for which named pauses all its threads, such as {@code sync} and {@code
- * reconfig}, apart from the {@linkplain DeletedNames loading of a zone anew}. The pause would last
- * until the zone is loaded (BIND 9.20), and nothing be answered meanwhile.
+ * reconfig}, apart from the {@linkplain Reloads loading of a zone anew}. The pause would last until
+ * the zone is loaded (BIND 9.20), and nothing be answered meanwhile.
  *
  * <p>First come, first served. A turn is closed by the thread that has got it, which may take more.
  */

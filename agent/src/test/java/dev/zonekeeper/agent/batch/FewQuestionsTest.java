@@ -228,6 +228,14 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
+  public boolean mayKeepVersions(Name zone) {
+    return false;
+  }
+
+  @Override
+  public void loadAnew(Name zone, Runnable then) {}
+
+  @Override
   public long octets(Name zone) {
     return 0;
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,6 +83,30 @@ class SafeguardsTest {
 
     assertThat(safeguards.mayGoTogether(deletions)).isFalse();
     assertThat(safeguards.mayGoTogether(deletions.subList(0, 4))).isTrue();
+  }
+
+  @Test
+  void what_would_pass_too_many_versions_neither_goes_with_others_nor_alone() throws Exception {
+    zone.keepsVersions(true);
+    ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 1_000));
+    for (int i = 0; i < 6; i++) {
+      assertThat(safeguards.refusal(heavy)).isEmpty();
+    }
+
+    assertThat(safeguards.mayGoTogether(List.of(heavy, Updates.read(Updates.adding("y")))))
+        .isFalse();
+    assertThatThrownBy(() -> safeguards.refusal(heavy)).isInstanceOf(NotSentException.class);
+  }
+
+  @Test
+  void a_key_without_rights_piles_up_no_versions() throws Exception {
+    zone.keepsVersions(true);
+    hasRights = false;
+    ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 1_000));
+
+    for (int i = 0; i < 20; i++) {
+      assertThat(safeguards.refusal(heavy)).isEmpty();
+    }
   }
 
   @Test

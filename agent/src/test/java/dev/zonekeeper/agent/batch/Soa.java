@@ -26,6 +26,8 @@ final class Soa implements NamedZones {
   private boolean isGone;
   private boolean isHidden;
   private boolean hasLongRecords;
+  private boolean keepsVersions;
+  private volatile Optional<Runnable> onLoad = Optional.empty();
   private int transfers;
   private int questions;
   private long octets;
@@ -105,6 +107,26 @@ final class Soa implements NamedZones {
   @Override
   public boolean hasLongRecords(Name zone) {
     return hasLongRecords;
+  }
+
+  @Override
+  public boolean mayKeepVersions(Name zone) {
+    return keepsVersions;
+  }
+
+  @Override
+  public void loadAnew(Name zone, Runnable then) throws IOException {
+    onLoad.orElseThrow(() -> new IOException("it is not loaded anew")).run();
+    then.run();
+  }
+
+  void keepsVersions(boolean does) {
+    keepsVersions = does;
+  }
+
+  /** From now on it can be loaded anew. */
+  void onLoad(Runnable action) {
+    onLoad = Optional.of(action);
   }
 
   /** Whatever it has, it says that some of it is long. */

@@ -58,6 +58,16 @@ final class Updates {
     return signed(update);
   }
 
+  /** Changes nothing in the end. */
+  static byte[] addingAndDeleting(String name, int times) {
+    Update update = new Update(NamedFixture.ZONE);
+    for (int i = 0; i < times; i++) {
+      update.add(new TXTRecord(name(name), DClass.IN, 60, "text"));
+      update.delete(new TXTRecord(name(name), DClass.IN, 60, "text"));
+    }
+    return signed(update);
+  }
+
   /** Deletes all that each of the names has. */
   static byte[] deleting(String... names) {
     Update update = new Update(NamedFixture.ZONE);
@@ -90,9 +100,12 @@ final class Updates {
     return signed(new Update(Name.fromConstantString("example.net.")));
   }
 
-  static ClientUpdate ofAnotherKey() {
+  static ClientUpdate ofAnotherKey(String... adding) {
     TsigKey key = TsigKey.generate("other", new SecureRandom());
     Update update = new Update(NamedFixture.ZONE);
+    for (String name : adding) {
+      update.add(new TXTRecord(name(name), DClass.IN, 60, "text"));
+    }
     update.setTSIG(key.tsig());
     return ClientUpdate.of(
             new Request(update.toWire(65_535)), KeyRing.of(List.of(key)), Clock.systemUTC())

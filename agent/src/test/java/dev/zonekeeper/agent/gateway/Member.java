@@ -51,6 +51,7 @@ final class Member implements AutoCloseable {
             this::to,
             oneByOne(opened(named.pool())),
             opened(named.pool()),
+            new References(System::nanoTime),
             new Replies(keys),
             () -> Set.of(Wire.ZONE),
             full::contains,

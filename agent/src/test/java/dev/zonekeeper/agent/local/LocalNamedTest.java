@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Record;
@@ -74,6 +75,19 @@ class LocalNamedTest {
     assertThatIOException()
         .isThrownBy(() -> local.raise(ZONE, soa, 2))
         .isInstanceOf(SerialRefusedException.class);
+  }
+
+  @Test
+  void itsOwnLookBelowADelegationMayHaveNamedKeepVersions() throws Exception {
+    Name cut = Name.fromString("cut", ZONE);
+    Record server = new NSRecord(cut, DClass.IN, 60, Name.root);
+    local.change(local.soa(ZONE).orElseThrow(), List.of(), List.of(server));
+    local.at(ZONE, ZONE, Type.NS);
+    assertThat(local.mayKeepVersions(ZONE)).isFalse();
+
+    local.at(ZONE, cut, Type.ANY);
+
+    assertThat(local.mayKeepVersions(ZONE)).isTrue();
   }
 
   @Test

@@ -95,7 +95,8 @@ class DeletedNamesTest {
   void aZoneThatIsLoadedAnewHasItsRecordsAndItsJournalAndTakesUpdates() throws Exception {
     NamedFixture.addHost(server, "before", fixture.userKey);
 
-    new ZoneWriter(server, files).writeAnd(ZONE, LIMIT, () -> deleted.loadAnew(ZONE, LIMIT));
+    new ZoneWriter(server, files)
+        .writeAnd(ZONE, LIMIT, () -> new Reloads(server, files).ofWritten(ZONE, LIMIT));
 
     assertThat(NamedFixture.addHost(server, "after", fixture.userKey)).isEqualTo(Rcode.NOERROR);
     var ixfr = ZoneTransferIn.newIXFR(ZONE, 1, false, server.address(), server.key().tsig());
@@ -127,7 +128,7 @@ class DeletedNamesTest {
         for (int i = 0; i < 20; i++) {
           int before = taken.size();
           await().atMost(LIMIT).until(() -> taken.size() > before);
-          deleted.loadAnew(ZONE, LIMIT);
+          new Reloads(server, files).ofWritten(ZONE, LIMIT);
         }
       } finally {
         goesOn.set(false);
@@ -215,7 +216,8 @@ class DeletedNamesTest {
     new ZoneWriter(server, files).write(ZONE, LIMIT);
     Files.writeString(files.file(ZONE), "no record\n", StandardOpenOption.APPEND);
 
-    assertThatIOException().isThrownBy(() -> deleted.loadAnew(ZONE, Duration.ofMillis(500)));
+    assertThatIOException()
+        .isThrownBy(() -> new Reloads(server, files).ofWritten(ZONE, Duration.ofMillis(500)));
 
     await().until(() -> !server.isRunning());
   }

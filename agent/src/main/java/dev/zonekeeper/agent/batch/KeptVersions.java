@@ -1,0 +1,236 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.agent.gateway.References;
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.Lookups;
+import dev.zonekeeper.dns.NameKey;
+import dev.zonekeeper.dns.NameMap;
+import dev.zonekeeper.dns.UpdateExtent;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+/**
+ * Keeps updates from names at which too many changes have piled up. While something {@linkplain
+ * References refers} to a name, {@code named} keeps a version for each record that is deleted or
+ * added there, also by updates that change nothing in the end or are refused. To take an update
+ * back it passes them all for each of its changes, and other zones wait for that thread.
+ *
+ * <p>Only a look tells how many changes an update makes, so they are counted by lot. The versions
+ * go with the references, or else when the zone is loaded anew. For each zone to be used by one
+ * thread at a time.
+ */
+final class KeptVersions {
+  private static final Logger LOG = LoggerFactory.getLogger(KeptVersions.class);
+
+  /** To pass so many takes 0.7 s. */
+  static final long MOST_PASSED = 20_000_000;
+
+  /** Of one name. A query may pass them for each name server of a referral. */
+  static final int MOST = 100_000;
+
+  /** One change in so many is drawn, and counts for as many. */
+  static final int ONE_IN = 2_000;
+
+  /** So many times as long as it took a zone is not loaded anew again: it stands still for that. */
+  private static final int REST = 10;
+
+  /** Names share counts: there may be any number of them. */
+  private static final class Pile {
+    private final byte[] drawn = new byte[4_096];
+
+    /**
+     * Only these are kept from a name with more than {@link #MOST}: any key can make it seem so.
+     */
+    private final Set<Name> keysBeyondMost = new HashSet<>();
+
+    long at(Name name) {
+      return (long) drawn[placeOf(name)] * ONE_IN;
+    }
+
+    void add(Name key, Name name, int lots) {
+      int place = placeOf(name);
+      drawn[place] = (byte) Math.min(drawn[place] + lots, Byte.MAX_VALUE);
+      if (at(name) > MOST) {
+        keysBeyondMost.add(key);
+      }
+    }
+
+    private int placeOf(Name name) {
+      return Math.floorMod(new NameKey(name).hashCode(), drawn.length);
+    }
+  }
+
+  /**
+   * @param most how many records it changes at each name: at most, or as a look has shown
+   */
+  private record Changes(ClientUpdate update, Map<Name, Integer> most) {}
+
+  private final NamedZones zones;
+  private final ZoneLooks looks;
+  private final Executor background;
+  private final LongSupplier nanoTime;
+  private final Map<Name, Pile> piles = new ConcurrentHashMap<>();
+  private final Set<Name> loading = ConcurrentHashMap.newKeySet();
+  private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
+
+  KeptVersions(NamedZones zones, ZoneLooks looks, Executor background, LongSupplier nanoTime) {
+    this.background = background;
+    this.zones = zones;
+    this.looks = looks;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Whether updates may go to named as one. If so they are counted; one that may not even go alone
+   * has its zone loaded anew, in the background.
+   *
+   * @param updates of one key and one zone, of which no other is at named
+   * @param arrived when they came, by {@link System#nanoTime}
+   */
+  boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
+    Name zone = updates.getFirst().zone();
+    if (!zones.mayKeepVersions(zone)) {
+      piles.remove(zone);
+      return true;
+    }
+    int ofAName = looks.mostOfAName(zone);
+    List<Changes> all =
+        updates.stream()
+            .map(one -> new Changes(one, UpdateExtent.mostOfEach(one.message(), ofAName)))
+            .toList();
+    Pile pile = piles.get(zone);
+    if (pile == null || !passTooMany(all, pile) || isLessThanFeared(all, pile, arrived)) {
+      count(Writer.of(updates.getFirst()), all);
+      return true;
+    }
+    if (updates.size() == 1) {
+      loadAnew(zone);
+    }
+    return false;
+  }
+
+  /** A lookup passes those that were taken back, too. */
+  private static boolean passTooMany(List<Changes> all, Pile pile) {
+    long passed = 0;
+    for (Changes one : all) {
+      for (var lookups : Lookups.ofEach(one.update.message()).entrySet()) {
+        long versions = pile.at(lookups.getKey());
+        if (versions > MOST && pile.keysBeyondMost.contains(one.update.key().name())) {
+          return true;
+        }
+        passed +=
+            versions * Math.max(lookups.getValue(), one.most.getOrDefault(lookups.getKey(), 0));
+      }
+    }
+    return passed > MOST_PASSED;
+  }
+
+  private boolean isLessThanFeared(List<Changes> all, Pile pile, long arrived)
+      throws IOException, InterruptedException {
+    List<List<Name>> piledUp =
+        all.stream()
+            .map(one -> one.most.keySet().stream().filter(name -> pile.at(name) > 0).toList())
+            .toList();
+    if (all.size() > 1) {
+      ask(all, piledUp);
+    } else {
+      Changes one = all.getFirst();
+      UpdateExtent extent = UpdateExtent.of(one.update.message());
+      looks.lookAt(one.update, piledUp.getFirst(), Type.ANY, arrived, extent::take);
+      lower(one, piledUp.getFirst(), extent);
+    }
+    return !passTooMany(all, pile);
+  }
+
+  /** A name is looked at only if its lot would count at worst. */
+  private void count(Writer writer, List<Changes> all) throws IOException, InterruptedException {
+    List<Map<Name, Integer>> lots = new ArrayList<>();
+    for (Changes one : all) {
+      Map<Name, Integer> its = new NameMap<>();
+      one.most.forEach((name, most) -> {
+        int lot = lot();
+        if (most + lot >= ONE_IN) {
+          its.put(name, lot);
+        }
+      });
+      lots.add(its);
+    }
+    ask(all, lots.stream().map(its -> List.copyOf(its.keySet())).toList());
+    for (int i = 0; i < all.size(); i++) {
+      Map<Name, Integer> most = all.get(i).most;
+      lots.get(i).forEach((name, lot) -> add(writer, name, most.get(name) + lot));
+    }
+    add(writer, writer.zone(), 2 + lot()); // its SOA record
+  }
+
+  private static int lot() {
+    return ThreadLocalRandom.current().nextInt(ONE_IN);
+  }
+
+  private void add(Writer writer, Name name, int changesAndLot) {
+    if (changesAndLot >= ONE_IN) {
+      piles
+          .computeIfAbsent(writer.zone(), _ -> new Pile())
+          .add(writer.key(), name, changesAndLot / ONE_IN);
+    }
+  }
+
+  /** For these names of each. What no answer tells stays as it is at worst. */
+  private void ask(List<Changes> all, List<List<Name>> names)
+      throws IOException, InterruptedException {
+    Questions questions =
+        looks.questionsOfBatch(all.getFirst().update, names.stream().mapToInt(List::size).sum());
+    for (int i = 0; i < all.size(); i++) {
+      if (!names.get(i).isEmpty()) {
+        UpdateExtent extent = UpdateExtent.of(all.get(i).update.message());
+        List<Name> told = new ArrayList<>();
+        for (Name name : names.get(i)) {
+          if (questions.allAt(List.of(name), Type.ANY, extent::take)) {
+            told.add(name);
+          }
+        }
+        lower(all.get(i), told, extent);
+      }
+    }
+  }
+
+  private static void lower(Changes one, List<Name> told, UpdateExtent extent) {
+    Map<Name, Integer> seen = extent.ofEach();
+    told.forEach(name -> one.most.merge(name, seen.get(name), Math::min));
+  }
+
+  private void loadAnew(Name zone) {
+    long begun = nanoTime.getAsLong();
+    restsUntil.values().removeIf(until -> until - begun <= 0);
+    if (loading.contains(zone) || restsUntil.containsKey(zone)) {
+      return;
+    }
+    loading.add(zone);
+    background.execute(() -> {
+      try {
+        zones.loadAnew(zone, () -> piles.remove(zone));
+        LOG.info("zone {}: loaded anew, as named kept too many versions of a name", zone);
+      } catch (IOException e) {
+        LOG.info("zone {}: named keeps its versions for now: {}", zone, e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } finally {
+        long ended = nanoTime.getAsLong();
+        restsUntil.put(zone, ended + REST * (ended - begun));
+        loading.remove(zone);
+      }
+    });
+  }
+}

@@ -1,0 +1,161 @@
+package dev.zonekeeper.agent.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.zonekeeper.agent.named.NamedFixture;
+import dev.zonekeeper.dns.ClientUpdate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Update;
+
+/** Where lots are drawn, bounds are missed by chance less than once in a million times. */
+class KeptVersionsTest {
+  private final Soa zone = new Soa();
+  private final AtomicLong now = new AtomicLong();
+  private final KeptVersions versions =
+      new KeptVersions(zone, new ZoneLooks(zone, now::get), Runnable::run, now::get);
+
+  /** 2,000 changes: one lot, whatever is drawn. */
+  private final ClientUpdate heavy = addingAndDeleting("x", 1_000);
+
+  @BeforeEach
+  void something_refers_to_names() {
+    zone.keepsVersions(true);
+  }
+
+  @Test
+  void changes_that_cancel_each_other_pile_up() throws Exception {
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+  }
+
+  @Test
+  void where_nothing_refers_to_names_nothing_piles_up_or_is_asked() throws Exception {
+    zone.keepsVersions(false);
+
+    assertThat(admitted(heavy, 100)).isEqualTo(100);
+    assertThat(zone.questions()).isZero();
+  }
+
+  @Test
+  void the_versions_go_with_the_references() throws Exception {
+    admitted(heavy, 6);
+    zone.keepsVersions(false);
+    admits(adding("other"));
+    zone.keepsVersions(true);
+
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+  }
+
+  @Test
+  void or_when_the_zone_is_loaded_anew_which_then_has_a_rest() throws Exception {
+    zone.onLoad(() -> now.addAndGet(100));
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+
+    now.addAndGet(999);
+    assertThat(admits(heavy)).isFalse();
+    now.addAndGet(1);
+
+    assertThat(admits(heavy)).as("has it loaded").isFalse();
+    assertThat(admits(heavy)).isTrue();
+  }
+
+  @Test
+  void meanwhile_other_names_and_small_changes_go_on() throws Exception {
+    admitted(heavy, 100);
+
+    assertThat(admits(adding("x"))).isTrue();
+    assertThat(admits(Updates.read(Updates.deleting("x")))).isTrue();
+    assertThat(admits(heavy)).isFalse();
+    assertThat(
+            admits(addingAndDeleting("y", 1_000))
+                || admits(addingAndDeleting("z", 1_000))
+                || admits(addingAndDeleting("w", 1_000)))
+        .isTrue();
+  }
+
+  @Test
+  void small_updates_pile_up_too_but_keep_no_other_key_from_the_name() throws Exception {
+    assertThat(admitted(addingAndDeleting("x", 50), 5_000)).isBetween(300, 2_500);
+    assertThat(admits(adding("x"))).isFalse();
+    assertThat(admits(Updates.ofAnotherKey("x"))).isTrue();
+  }
+
+  @Test
+  void a_short_update_counts_with_all_that_it_deletes() throws Exception {
+    zone.has(
+        IntStream.range(0, 2_000)
+            .mapToObj(i -> new TXTRecord(Updates.name("x"), DClass.IN, 60, "" + i))
+            .toList());
+
+    assertThat(admitted(Updates.read(Updates.deleting("x")), 100)).isEqualTo(6);
+  }
+
+  @Test
+  void but_not_with_all_that_it_might() throws Exception {
+    assertThat(admitted(Updates.read(Updates.deleting("x")), 1_000)).isEqualTo(1_000);
+  }
+
+  @Test
+  void nor_where_only_a_transfer_tells() throws Exception {
+    zone.isHidden();
+
+    assertThat(admitted(Updates.read(Updates.deleting("x")), 1_000)).isEqualTo(1_000);
+    assertThat(zone.transfers()).isOne();
+  }
+
+  @Test
+  void prerequisites_pass_the_versions_too() throws Exception {
+    admitted(heavy, 6);
+    Update asking = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 2_000).forEach(_ -> asking.present(Updates.name("x")));
+
+    assertThat(admits(Updates.read(Updates.signed(asking)))).isFalse();
+  }
+
+  @Test
+  void those_that_go_together_count_together() throws Exception {
+    List<ClientUpdate> both = List.of(heavy, addingAndDeleting("y", 1_000));
+    int times = 0;
+    while (times < 100 && versions.admit(both, now.get())) {
+      times++;
+    }
+
+    assertThat(times).isLessThanOrEqualTo(3);
+    assertThat(admits(adding("x"), adding("y"))).isTrue();
+  }
+
+  @Test
+  void each_change_of_the_zone_leaves_versions_at_its_apex() throws Exception {
+    admitted(adding("other"), 60_000);
+
+    assertThat(admits(addingAndDeleting("@", 1_000))).isFalse();
+  }
+
+  /** How often in a row, of so many tries. */
+  private int admitted(ClientUpdate update, int tries) throws Exception {
+    int times = 0;
+    while (times < tries && admits(update)) {
+      times++;
+    }
+    return times;
+  }
+
+  private boolean admits(ClientUpdate... updates) throws Exception {
+    return versions.admit(Arrays.asList(updates), now.get());
+  }
+
+  private static ClientUpdate adding(String name) {
+    return Updates.read(Updates.adding(name));
+  }
+
+  private static ClientUpdate addingAndDeleting(String name, int times) {
+    return Updates.read(Updates.addingAndDeleting(name, times));
+  }
+}
