@@ -108,7 +108,6 @@ class DeletedNamesTest {
   /** The raise of a serial, and an update that named had not answered. */
   @Test
   void noUpdateIsLostThatComesThoughTheZoneStandsStill() throws Exception {
-    assumeItKeepsThem();
     Set<String> taken = ConcurrentHashMap.newKeySet();
     AtomicBoolean goesOn = new AtomicBoolean(true);
     List<Future<?>> clients = new ArrayList<>();
