@@ -98,7 +98,6 @@ public final class Batches implements Updates {
     this.rewrites = rewrites;
     this.standstills = standstills;
     this.replies = new Replies(keys, clock);
-    this.strangers = new Strangers(strangers, commits, standstills, replies);
     this.rights = rights;
     this.safeguards =
         new Safeguards(
@@ -108,6 +107,8 @@ public final class Batches implements Updates {
             replies,
             onRefused,
             System::nanoTime);
+    this.strangers =
+        new Strangers(strangers, commits, standstills, safeguards::versionsPassedBy, replies);
     this.judge =
         new Judge(
             this::toNamed,

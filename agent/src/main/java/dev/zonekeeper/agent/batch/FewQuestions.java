@@ -116,7 +116,7 @@ final class FewQuestions implements NamedZones {
     return zones.hasLongRecords(zone);
   }
 
-  /** Without a place: it is asked for each batch, and seldom has a question for named. */
+  /** Without a place: it is asked for each batch, and has few questions for named. */
   @Override
   public boolean mayKeepVersions(Name zone) throws IOException, InterruptedException {
     return zones.mayKeepVersions(zone);

@@ -37,6 +37,9 @@ final class KeptVersions {
   /** To pass so many takes 0.7 s. */
   static final long MOST_PASSED = 20_000_000;
 
+  /** The same for who has no rights, and so may not cause any work to speak of. */
+  static final int MOST_WITHOUT_RIGHTS = 500_000;
+
   /** Of one name. A query may pass them for each name server of a referral. */
   static final int MOST = 100_000;
 
@@ -55,11 +58,11 @@ final class KeptVersions {
      */
     private final Set<Name> keysBeyondMost = new HashSet<>();
 
-    long at(Name name) {
+    synchronized long at(Name name) {
       return (long) drawn[placeOf(name)] * ONE_IN;
     }
 
-    void add(Name key, Name name, int lots) {
+    synchronized void add(Name key, Name name, int lots) {
       int place = placeOf(name);
       drawn[place] = (byte) Math.min(drawn[place] + lots, Byte.MAX_VALUE);
       if (at(name) > MOST) {
@@ -121,7 +124,23 @@ final class KeptVersions {
     return false;
   }
 
-  /** A lookup passes those that were taken back, too. */
+  /**
+   * How many versions named may pass for an update that changes nothing, or of which that is not
+   * known: a lookup passes those that were taken back. For any thread.
+   */
+  long passedBy(Name zone, byte[] update) throws IOException, InterruptedException {
+    if (!zones.mayKeepVersions(zone)) {
+      return 0;
+    }
+    Pile pile = piles.get(zone);
+    long passed = 0;
+    for (var lookups : Lookups.ofEach(update).entrySet()) {
+      long drawn = pile == null ? 0 : pile.at(lookups.getKey());
+      passed += lookups.getValue() * (drawn + ONE_IN); // some may not have been drawn
+    }
+    return passed;
+  }
+
   private static boolean passTooMany(List<Changes> all, Pile pile) {
     long passed = 0;
     for (Changes one : all) {

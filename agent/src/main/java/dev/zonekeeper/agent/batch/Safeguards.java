@@ -146,7 +146,8 @@ final class Safeguards {
     DsAtNameServer ds = dsAddedBy(List.of(update));
     ExtendedError why;
     try (var _ = placeFor(update)) {
-      if ((mayBeTooLarge || mayHaveTooManyTypes || ds.isConcerned()) && !hasRights(update)) {
+      boolean needsALook = mayBeTooLarge || mayHaveTooManyTypes || ds.isConcerned();
+      if (!hasRights(update) && (needsALook || !passFewVersions(List.of(update)))) {
         return refusalWithoutALook(update);
       }
       if (policy.isTooMuch(List.of(update))) {
@@ -257,11 +258,25 @@ final class Safeguards {
           && (!ds.isConcerned() || hasRights(first))
           && !givesDsToNameServer(first, ds, now)
           && !(hasRights(first) && serversAfter(updates).areAnyAtRisk())
-          && (!hasRights(first) || versions.admit(updates, now))
+          && (hasRights(first) ? versions.admit(updates, now) : passFewVersions(updates))
           && largeRrsets.admit(updates, now);
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** See {@link KeptVersions#passedBy}. */
+  long versionsPassedBy(Name zone, byte[] update) throws IOException, InterruptedException {
+    return versions.passedBy(zone, update);
+  }
+
+  private boolean passFewVersions(List<ClientUpdate> withoutRights)
+      throws IOException, InterruptedException {
+    long passed = 0;
+    for (ClientUpdate update : withoutRights) {
+      passed += versionsPassedBy(update.zone(), update.message());
+    }
+    return passed <= KeptVersions.MOST_WITHOUT_RIGHTS;
   }
 
   /** named has taken those that went together. */

@@ -15,10 +15,12 @@ import dev.zonekeeper.dns.UpdatedNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.xbill.DNS.Name;
 
 /**
  * The way of updates whose signature, if any, only {@code named} can judge: each goes as it is and
@@ -32,16 +34,33 @@ public final class Strangers implements Updates {
   private static final ExtendedError DELETION_NEEDS_A_KEY =
       new ExtendedError(ExtendedError.PROHIBITED, "this deletion needs a key of the cluster");
 
+  /** An update takes a place for so many versions, and one at least. */
+  private static final int VERSIONS_OF_A_PLACE = KeptVersions.MOST_WITHOUT_RIGHTS / AT_NAMED;
+
+  /** Those that named keeps of names, though they are past. */
+  @FunctionalInterface
+  public interface Versions {
+    /** How many it may have to pass for an update of that zone. */
+    long passedBy(Name zone, byte[] update) throws IOException, InterruptedException;
+  }
+
   private final Exchanger named;
   private final Commits commits;
   private final Standstills standstills;
+  private final Versions versions;
   private final Replies replies;
   private final Semaphore places = new Semaphore(AT_NAMED);
 
   /**
    * @param named a way that others do not need: named may be silent about some of this
    */
-  public Strangers(Exchanger named, Commits commits, Standstills standstills, Replies replies) {
+  public Strangers(
+      Exchanger named,
+      Commits commits,
+      Standstills standstills,
+      Versions versions,
+      Replies replies) {
+    this.versions = versions;
     this.named = named;
     this.commits = commits;
     this.standstills = standstills;
@@ -77,14 +96,23 @@ public final class Strangers implements Updates {
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     // It waits, for named might refuse it. Nothing waits for it: anybody could make that last.
     standstills.change(batch.zone(), timeout).close();
+    int its = placesOf(batch.zone(), message);
     batch.failIfOvertaken();
-    if (!places.tryAcquire()) {
+    if (!places.tryAcquire(its)) {
       throw new NotSentException("named has enough to do with what no key of ours has signed");
     }
     try {
       return named.exchange(message, timeout);
     } finally {
-      places.release();
+      places.release(its);
+    }
+  }
+
+  private int placesOf(Name zone, byte[] message) throws NotSentException, InterruptedException {
+    try {
+      return Math.clamp(versions.passedBy(zone, message) / VERSIONS_OF_A_PLACE, 1, AT_NAMED + 1);
+    } catch (IOException e) {
+      throw new NotSentException(e.getMessage(), e);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 
@@ -34,6 +35,9 @@ public final class References {
   private record Outdated(long at) implements Glue {}
 
   private record Transfers(int open, long lastEndedAt) {}
+
+  /** Anybody's update may cause one, and each may be a question to named. */
+  private final Semaphore looks = new Semaphore(2);
 
   private final LongSupplier nanoTime;
   private final Map<Name, Glue> glue = new ConcurrentHashMap<>();
@@ -67,10 +71,20 @@ public final class References {
   /** Whether there may be some. It takes three such questions to see that glue is gone. */
   public boolean mayExist(Name zone, Serial serial) throws IOException, InterruptedException {
     Transfers its = transfers.get(zone);
-    return (its != null && !areOver(its)) || mayHaveGlue(zone, serial);
+    if (its != null && !areOver(its)) {
+      return true;
+    }
+    if (glue.containsKey(zone) && looks.tryAcquire()) {
+      try {
+        lookAtGlue(zone, serial);
+      } finally {
+        looks.release();
+      }
+    }
+    return glue.containsKey(zone);
   }
 
-  private boolean mayHaveGlue(Name zone, Serial serial) throws IOException, InterruptedException {
+  private void lookAtGlue(Name zone, Serial serial) throws IOException, InterruptedException {
     Glue known = glue.get(zone);
     switch (known) {
       case null -> {}
@@ -86,7 +100,6 @@ public final class References {
         }
       }
     }
-    return glue.containsKey(zone);
   }
 
   private boolean areOver(Transfers its) {

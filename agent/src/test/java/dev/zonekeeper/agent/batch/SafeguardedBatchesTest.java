@@ -51,6 +51,33 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(sent).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 250", "6, 35"})
+  void who_has_no_rights_has_named_pass_few_versions(int piling, int most) throws Exception {
+    commit(asking(1_000).toWire());
+    soa.keepsVersions(true);
+    for (int i = 0; i < piling; i++) {
+      commit(Updates.addingAndDeleting("x", 1_000));
+    }
+    hasRights = false;
+    sent.clear();
+
+    assertThatThrownBy(() -> commit(asking(most + 1).toWire()))
+        .isInstanceOf(NotSentException.class);
+    assertThat(read(commit(Updates.signed(asking(most + 1)))).getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThat(sent).isEmpty();
+    commit(asking(most).toWire());
+    commit(asking(most).toWire());
+    commit(Updates.signed(asking(most)));
+    assertThat(sent).hasSize(3);
+  }
+
+  private static Update asking(int times) {
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, times).forEach(_ -> update.present(Updates.name("x")));
+    return update;
+  }
+
   /** A key is removed, or gets another secret, and named has yet to read that. */
   @ParameterizedTest
   @CsvSource({"true, 16", "false, 17"})

@@ -102,11 +102,12 @@ class SafeguardsTest {
   void a_key_without_rights_piles_up_no_versions() throws Exception {
     zone.keepsVersions(true);
     hasRights = false;
-    ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 1_000));
+    ClientUpdate update = Updates.read(Updates.addingAndDeleting("x", 100));
 
-    for (int i = 0; i < 20; i++) {
-      assertThat(safeguards.refusal(heavy)).isEmpty();
+    for (int i = 0; i < 300; i++) {
+      assertThat(safeguards.refusal(update)).isEmpty();
     }
+    assertThat(safeguards.mayGoTogether(List.of(update, update))).as("pass too many").isFalse();
   }
 
   @Test

@@ -78,7 +78,8 @@ final class Member implements AutoCloseable {
 
   /** Each update goes as it is, and at once. */
   private Updates oneByOne(DnsPool toNamed) {
-    return new Strangers(toNamed, commits, new Standstills(), new Replies(KeyRing.of(List.of())));
+    return new Strangers(
+        toNamed, commits, new Standstills(), (_, _) -> 0, new Replies(KeyRing.of(List.of())));
   }
 
   /** Makes another member known to this one. */
