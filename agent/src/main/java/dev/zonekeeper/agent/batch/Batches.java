@@ -198,11 +198,13 @@ public final class Batches implements Updates {
       if (!places.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new NotSentException("named took no more updates for " + timeout);
       }
+      Standstills.Turn atNamed = standstills.atNamed(batch.zone());
       try {
         batch.failIfOvertaken();
         return named.exchange(message, timeout);
       } finally {
         places.release();
+        named.whenOver(message, atNamed::close);
       }
     }
   }

@@ -94,17 +94,25 @@ public final class Strangers implements Updates {
 
   private byte[] toNamed(Batch batch, byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    // It waits, for named might refuse it. Nothing waits for it: anybody could make that last.
-    standstills.change(batch.zone(), timeout).close();
-    int its = placesOf(batch.zone(), message);
-    batch.failIfOvertaken();
-    if (!places.tryAcquire(its)) {
-      throw new NotSentException("named has enough to do with what no key of ours has signed");
+    try (var _ = turnIn(batch.zone(), timeout)) {
+      int its = placesOf(batch.zone(), message);
+      batch.failIfOvertaken();
+      if (!places.tryAcquire(its)) {
+        throw new NotSentException("named has enough to do with what no key of ours has signed");
+      }
+      try {
+        return named.exchange(message, timeout);
+      } finally {
+        places.release(its);
+      }
     }
-    try {
-      return named.exchange(message, timeout);
-    } finally {
-      places.release(its);
+  }
+
+  /** It waits, for named might refuse it. No writing waits for it: anybody could make that last. */
+  private Standstills.Turn turnIn(Name zone, Duration timeout)
+      throws NotSentException, InterruptedException {
+    try (var _ = standstills.change(zone, timeout)) {
+      return standstills.atNamed(zone);
     }
   }
 

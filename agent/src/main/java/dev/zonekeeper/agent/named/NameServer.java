@@ -454,6 +454,11 @@ public final class NameServer implements AutoCloseable {
     exitListeners.add(listener);
   }
 
+  /** Whether named takes an empty update of the zone, which it does after all that it has read. */
+  boolean takesUpdates(Name zone, Duration within) throws IOException {
+    return readiness.takesUpdates(zone, within);
+  }
+
   /** Whether named leaves an empty update of the zone without any answer for so long. */
   public boolean ignoresUpdates(Name zone, Duration within) {
     return readiness.ignoresUpdates(zone, within);

@@ -3,6 +3,8 @@ package dev.zonekeeper.agent.named;
 import dev.zonekeeper.core.ZoneSerial;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -18,6 +20,10 @@ public final class Reloads {
   private static final Logger LOG = LoggerFactory.getLogger(Reloads.class);
 
   static final Duration LONGEST = Duration.ofMinutes(1);
+
+  /** A little longer than the gateway waits for one. */
+  private static final Duration FOR_ANSWERS = Duration.ofSeconds(6);
+
   private static final Duration LOOK_WHILE_LOADING = Duration.ofMillis(5);
 
   private final NameServer server;
@@ -52,11 +58,17 @@ public final class Reloads {
 
   /**
    * named loads the file alone then, without the journal. So that has to be whole when the zone is
-   * frozen: that it stands still does not keep every update away. A named that is left with the
-   * zone frozen, or an older one, is killed: another member leads then.
+   * frozen, and no update may wait in named: BIND 9.18 would apply it to the zone that it is about
+   * to drop, and give its serial, which may be committed by then, to the next change. A named that
+   * is left with the zone frozen, or an older one, is killed: another member leads then.
    */
   void ofWritten(Name zone, Duration atMost) throws IOException, InterruptedException {
     OptionalLong pid = server.pid();
+    if (!server.standstills().awaitNoChange(zone, Collections.min(List.of(atMost, FOR_ANSWERS)))
+        || !server.takesUpdates(zone, FOR_ANSWERS)) {
+      throw new IOException(
+          "named has yet to answer an update of zone " + zone + ", or takes none");
+    }
     try {
       server.rndc().freeze(zone);
     } catch (RndcException e) {
@@ -66,16 +78,33 @@ public final class Reloads {
       throw kill(pid, e);
     }
     try {
-      ZoneSerial before = writer.writeFrozen(zone, atMost);
-      files.renew(zone); // it loads no file that is older than what it has
-      thaw(zone, atMost);
-      var now = server.serials(Set.of(zone), atMost).get(zone);
-      if (now != null && !now.isAtLeast(before)) {
-        throw new IOException("it has loaded an older state of zone " + zone);
-      }
+      load(zone, writer.writeFrozen(zone, atMost), atMost);
     } catch (IOException e) {
       throw isGone(zone) ? e : kill(pid, e);
     }
+  }
+
+  /**
+   * Of a frozen zone.
+   *
+   * @param written the serial in its file
+   * @throws IOException also if named had a later one: it deletes the journal then
+   */
+  void load(Name zone, ZoneSerial written, Duration atMost)
+      throws IOException, InterruptedException {
+    boolean hadJournal = hasJournalFromBefore(zone, written);
+    files.renew(zone); // it loads no file that is older than what it has
+    thaw(zone, atMost);
+    var now = server.serials(Set.of(zone), atMost).get(zone);
+    if (now != null
+        && (!now.isAtLeast(written) || (hadJournal && !hasJournalFromBefore(zone, written)))) {
+      throw new IOException("it has loaded an older state of zone " + zone);
+    }
+  }
+
+  private boolean hasJournalFromBefore(Name zone, ZoneSerial serial) throws IOException {
+    return JournalNotes.beginning(files.journal(zone)).stream()
+        .anyMatch(first -> serial.isAfter(new ZoneSerial(first)));
   }
 
   /** A zone that is removed meanwhile leaves nothing frozen. */

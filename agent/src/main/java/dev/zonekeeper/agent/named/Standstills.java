@@ -36,6 +36,9 @@ public final class Standstills {
   private final Map<Name, Integer> changes = new HashMap<>();
   private final Map<Name, Integer> writings = new HashMap<>();
 
+  /** Changes that no writing waits for. */
+  private final Map<Name, Integer> atNamed = new HashMap<>();
+
   /** They are of all zones, and counted under the root. */
   private final Map<Name, Integer> roles = new HashMap<>();
 
@@ -62,6 +65,29 @@ public final class Standstills {
         throw new NotSentException("named is writing the file of zone " + zone);
       }
       return begin(changes, zone);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * For who has a {@link #change}: to be closed when named has answered, however late, or is not
+   * expected to any more. Only the {@linkplain Reloads loading of the zone anew} waits for that.
+   */
+  public Turn atNamed(Name zone) {
+    lock.lock();
+    try {
+      return begin(atNamed, zone);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether within that time no change of the zone is under way, or {@link #atNamed}. */
+  public boolean awaitNoChange(Name zone, Duration atMost) throws InterruptedException {
+    lock.lock();
+    try {
+      return await(() -> !changes.containsKey(zone) && !atNamed.containsKey(zone), atMost);
     } finally {
       lock.unlock();
     }

@@ -108,8 +108,8 @@ public final class ZoneWriter {
 
   /**
    * Blocks until the file of a zone that named has just frozen has all of it. An update that named
-   * took before may be applied after, but not after the next command that pauses all its threads,
-   * as the request for a writing does. So the serial is asked for only then.
+   * took just before may be applied after. The request for a writing pauses all its threads, and so
+   * waits for that one; the serial is asked for only then.
    */
   ZoneSerial writeFrozen(Name zone, Duration atMost) throws IOException, InterruptedException {
     ask(zone);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,6 +71,25 @@ class SafeguardedBatchesTest extends WithBatches {
     commit(asking(most).toWire());
     commit(Updates.signed(asking(most)));
     assertThat(sent).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_zone_is_known_to_change_until_named_has_answered(boolean isSigned) throws Exception {
+    Semaphore answers = new Semaphore(0);
+    named =
+        (message, _) -> {
+          answers.acquire();
+          return unsigned(message, Rcode.REFUSED).toWire();
+        };
+    FutureTask<byte[]> told =
+        start(isSigned ? Updates.adding("a") : asking(1).toWire(), Duration.ofMillis(10));
+    await().until(() -> answers.hasQueuedThreads() && (told.isDone() || !isSigned));
+    assertThat(standstills.awaitNoChange(NamedFixture.ZONE, Duration.ZERO)).isFalse();
+
+    answers.release();
+
+    assertThat(standstills.awaitNoChange(NamedFixture.ZONE, LONG)).isTrue();
   }
 
   private static Update asking(int times) {

@@ -138,6 +138,37 @@ class DeletedNamesTest {
     assertThat(hosts()).containsAll(taken);
   }
 
+  @Test
+  void aZoneIsNotLoadedAnewWhileNamedMayYetApplyAnUpdate() throws Exception {
+    new ZoneWriter(server, files).write(ZONE, LIMIT);
+
+    try (var _ = server.standstills().atNamed(ZONE)) {
+      assertThatIOException()
+          .isThrownBy(() -> new Reloads(server, files).ofWritten(ZONE, Duration.ofMillis(10)))
+          .withMessageContaining("yet to answer");
+    }
+
+    assertThat(NamedFixture.addHost(server, "after", fixture.userKey)).isEqualTo(Rcode.NOERROR);
+  }
+
+  /** Its serial may be committed, and the next change would get it again, and seem to be. */
+  @Test
+  void anUpdateThatComesAfterTheWritingAllTheSameDoesNotVanishUnnoticed() throws Exception {
+    NamedFixture.addHost(server, "before", fixture.userKey);
+    ZoneWriter writer = new ZoneWriter(server, files);
+    ZoneSerial written = new ZoneSerial(writer.write(ZONE, LIMIT));
+    byte[] file = Files.readAllBytes(files.file(ZONE));
+    NamedFixture.addHost(server, "late", fixture.userKey);
+    server.rndc().freeze(ZONE);
+    writer.writeFrozen(ZONE, LIMIT);
+    Files.write(files.file(ZONE), file);
+
+    assertThatIOException()
+        .isThrownBy(() -> new Reloads(server, files).load(ZONE, written, LIMIT))
+        .withMessageContaining("older state");
+    assertThat(files.hasLostJournal(ZONE)).isTrue();
+  }
+
   /** named would pause all its threads until it has loaded. */
   @Test
   void noOtherWritingIsAskedForWhileAZoneIsLoadedAnew() throws Exception {
