@@ -1,7 +1,9 @@
 package dev.zonekeeper.dns;
 
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
@@ -25,18 +27,23 @@ public final class AliasedAnswer {
   }
 
   /**
-   * Whether an answer is a referral (RFC 9499 section 4), also after aliases, or is truncated.
+   * The delegation and its name servers, if an answer is a referral (RFC 9499 section 4), also
+   * after aliases. The NS records of the root count as one: BIND gives them with glue.
    *
    * @param answer a message with a whole header
    */
-  public static boolean mayBeReferral(byte[] answer) {
+  public static Set<Name> ofReferral(byte[] answer) {
+    Set<Name> names = NameMap.newSet();
     RecordCursor cursor = new RecordCursor(answer);
     while (cursor.next() && cursor.section() <= RecordCursor.AUTHORITY) {
-      if (cursor.section() == RecordCursor.AUTHORITY && cursor.type() == Type.NS) {
-        return true;
+      if (cursor.type() == Type.NS
+          && (cursor.section() == RecordCursor.AUTHORITY || Name.root.equals(cursor.owner()))) {
+        Stream.of(cursor.owner(), Wire.name(answer, cursor.dataAt()))
+            .filter(Objects::nonNull)
+            .forEach(names::add);
       }
     }
-    return Wire.isTruncated(answer);
+    return names;
   }
 
   /**

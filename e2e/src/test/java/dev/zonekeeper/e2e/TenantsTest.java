@@ -160,6 +160,8 @@ final class TenantsTest {
     before.add(address);
     if (asked == Type.A) {
       before.add(new NSRecord(name, DClass.IN, 60, name));
+    } else {
+      fillBeyondAConnection(status, key, zone);
     }
     assertThat(Updates.sendOverTcp(leader, Updates.signed(before, key))).isEqualTo("NOERROR");
     Update inVain = new Update(Names.absolute(zone));
@@ -175,8 +177,12 @@ final class TenantsTest {
     await("it is loaded anew")
         .atMost(LocalCluster.HEALING)
         .until(() -> {
-          Updates.sendOverTcp(leader, question);
-          Updates.sendOverTcp(leader, Updates.signed(inVain, key));
+          try (var unread = new Wire.Tcp(leader)) {
+            unread.send(question);
+            assertThat(unread.receive(LocalCluster.HEALING)).isPresent();
+            IntStream.range(0, 5)
+                .forEach(_ -> Updates.sendOverTcp(leader, Updates.signed(inVain, key)));
+          }
           return cluster.logs().sinceMark(1000).contains(zone + ".: loaded anew");
         });
 

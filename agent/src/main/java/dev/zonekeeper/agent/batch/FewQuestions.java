@@ -14,6 +14,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
@@ -118,8 +119,9 @@ final class FewQuestions implements NamedZones {
 
   /** Without a place: it is asked for each batch, and has few questions for named. */
   @Override
-  public boolean mayKeepVersions(Name zone) throws IOException, InterruptedException {
-    return zones.mayKeepVersions(zone);
+  public Optional<Predicate<Name>> withVersions(Name zone)
+      throws IOException, InterruptedException {
+    return zones.withVersions(zone);
   }
 
   @Override

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -47,7 +49,7 @@ final class KeptVersions {
   static final int ONE_IN = 2_000;
 
   /** So many times as long as it took a zone is not loaded anew again: it stands still for that. */
-  private static final int REST = 10;
+  private static final int REST = 3;
 
   /** Names share counts: there may be any number of them. */
   private static final class Pile {
@@ -76,9 +78,21 @@ final class KeptVersions {
   }
 
   /**
+   * Of the names whose versions are kept.
+   *
    * @param most how many records it changes at each name: at most, or as a look has shown
    */
-  private record Changes(ClientUpdate update, Map<Name, Integer> most) {}
+  private record Changes(ClientUpdate update, Map<Name, Integer> most, Map<Name, Integer> lookups) {
+
+    static Changes of(ClientUpdate update, Predicate<Name> kept, int ofAName) {
+      Map<Name, Integer> lookups = only(kept, Lookups.ofEach(update.message()));
+      Map<Name, Integer> most =
+          lookups.isEmpty()
+              ? lookups
+              : only(kept, UpdateExtent.mostOfEach(update.message(), ofAName));
+      return new Changes(update, most, lookups);
+    }
+  }
 
   private final NamedZones zones;
   private final ZoneLooks looks;
@@ -104,18 +118,20 @@ final class KeptVersions {
    */
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
-    if (!zones.mayKeepVersions(zone)) {
+    Optional<Predicate<Name>> kept = zones.withVersions(zone);
+    if (kept.isEmpty()) {
       piles.remove(zone);
       return true;
     }
     int ofAName = looks.mostOfAName(zone);
-    List<Changes> all =
-        updates.stream()
-            .map(one -> new Changes(one, UpdateExtent.mostOfEach(one.message(), ofAName)))
-            .toList();
+    List<Changes> all = updates.stream().map(one -> Changes.of(one, kept.get(), ofAName)).toList();
     Pile pile = piles.get(zone);
     if (pile == null || !passTooMany(all, pile) || isLessThanFeared(all, pile, arrived)) {
-      count(Writer.of(updates.getFirst()), all);
+      Writer writer = Writer.of(updates.getFirst());
+      count(writer, all);
+      if (kept.get().test(zone)) {
+        add(writer, zone, 2 + lot()); // its SOA record
+      }
       return true;
     }
     if (updates.size() == 1) {
@@ -129,22 +145,33 @@ final class KeptVersions {
    * known: a lookup passes those that were taken back. For any thread.
    */
   long passedBy(Name zone, byte[] update) throws IOException, InterruptedException {
-    if (!zones.mayKeepVersions(zone)) {
+    Optional<Predicate<Name>> kept = zones.withVersions(zone);
+    if (kept.isEmpty()) {
       return 0;
     }
     Pile pile = piles.get(zone);
     long passed = 0;
-    for (var lookups : Lookups.ofEach(update).entrySet()) {
+    for (var lookups : only(kept.get(), Lookups.ofEach(update)).entrySet()) {
       long drawn = pile == null ? 0 : pile.at(lookups.getKey());
       passed += lookups.getValue() * (drawn + ONE_IN); // some may not have been drawn
     }
     return passed;
   }
 
+  private static Map<Name, Integer> only(Predicate<Name> kept, Map<Name, Integer> all) {
+    Map<Name, Integer> some = new NameMap<>();
+    all.forEach((name, count) -> {
+      if (kept.test(name)) {
+        some.put(name, count);
+      }
+    });
+    return some;
+  }
+
   private static boolean passTooMany(List<Changes> all, Pile pile) {
     long passed = 0;
     for (Changes one : all) {
-      for (var lookups : Lookups.ofEach(one.update.message()).entrySet()) {
+      for (var lookups : one.lookups.entrySet()) {
         long versions = pile.at(lookups.getKey());
         if (versions > MOST && pile.keysBeyondMost.contains(one.update.key().name())) {
           return true;
@@ -191,7 +218,6 @@ final class KeptVersions {
       Map<Name, Integer> most = all.get(i).most;
       lots.get(i).forEach((name, lot) -> add(writer, name, most.get(name) + lot));
     }
-    add(writer, writer.zone(), 2 + lot()); // its SOA record
   }
 
   private static int lot() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
@@ -36,8 +37,8 @@ public interface NamedZones {
     return false;
   }
 
-  /** Whether named may keep all versions of some names of the zone now. */
-  boolean mayKeepVersions(Name zone) throws IOException, InterruptedException;
+  /** The names of the zone of which named may keep all versions now; empty if there is none. */
+  Optional<Predicate<Name>> withVersions(Name zone) throws IOException, InterruptedException;
 
   /**
    * Blocks until named has loaded the zone anew, without those versions.

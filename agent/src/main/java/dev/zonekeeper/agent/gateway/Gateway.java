@@ -149,11 +149,18 @@ public final class Gateway {
             settings,
             counters,
             nanoTime);
-    this.oldVersions =
-        new OldVersions(references, isMemoryTight, commits::namesEmptied, counters.limits());
+    this.oldVersions = new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits());
     this.transfers =
         new TransferPath(
-            toAsk, commits, forQueries, oldVersions, replies, settings, counters, nanoTime);
+            toAsk,
+            commits,
+            forQueries,
+            oldVersions,
+            references,
+            replies,
+            settings,
+            counters,
+            nanoTime);
     this.retransmissions =
         new Retransmissions(settings.remember(), MAX_REMEMBERED, MAX_REMEMBERED_BYTES, nanoTime);
     this.replies = replies;

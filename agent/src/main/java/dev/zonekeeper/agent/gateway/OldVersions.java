@@ -35,7 +35,7 @@ final class OldVersions {
     void end();
   }
 
-  /** The version that one transfer holds; closed once, when that has ended. */
+  /** The version that one transfer holds; closed when that has ended. */
   final class Held implements AutoCloseable {
     private final Name zone;
     private final Optional<Name> key;
@@ -70,11 +70,9 @@ final class OldVersions {
     @Override
     public void close() {
       held.remove(this);
-      references.transferEnds(zone);
     }
   }
 
-  private final References references;
   private final BooleanSupplier isMemoryTight;
   private final ToLongFunction<Name> namesEmptied;
   private final AtLimit limits;
@@ -83,12 +81,7 @@ final class OldVersions {
   /**
    * @param namesEmptied as {@link Commits#namesEmptied}
    */
-  OldVersions(
-      References references,
-      BooleanSupplier isMemoryTight,
-      ToLongFunction<Name> namesEmptied,
-      AtLimit limits) {
-    this.references = references;
+  OldVersions(BooleanSupplier isMemoryTight, ToLongFunction<Name> namesEmptied, AtLimit limits) {
     this.namesEmptied = namesEmptied;
     this.isMemoryTight = isMemoryTight;
     this.limits = limits;
@@ -102,7 +95,6 @@ final class OldVersions {
   Held hold(Name zone, Optional<Name> key, Transfer transfer) {
     Held version = new Held(zone, key, transfer);
     held.add(version);
-    references.transferBegins(zone);
     return version;
   }
 

@@ -1,23 +1,31 @@
 package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.AliasedAnswer;
+import dev.zonekeeper.dns.NameKey;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.xbill.DNS.Name;
 
 /**
- * Knows in which zones something may refer to names inside {@code named}, which frees no version of
- * a name's RRsets meanwhile: a client's transfer does while it lasts, and the glue of a referral
- * until the zone has changed. Thread-safe.
+ * Knows to which names something may refer inside {@code named}, which frees no version of their
+ * RRsets meanwhile: a client's transfer does to all of its zone while it lasts, and a referral to
+ * its delegation and its name servers until the zone has changed. Thread-safe.
  */
 public final class References {
   /** named does not let go at once. It takes some milliseconds as a rule. */
   static final Duration LINGERS = Duration.ofSeconds(1);
+
+  /** Names share bits: anybody may ask for any number of referrals. */
+  private static final int BITS = 16_384;
 
   /** The serial that named has of a zone now; empty if it does not serve it. */
   @FunctionalInterface
@@ -26,22 +34,26 @@ public final class References {
   }
 
   /** What is known since the last referral. */
-  private sealed interface Glue {}
+  private sealed interface Age {}
 
-  private record Given(long at) implements Glue {}
+  private record Given(long at) implements Age {}
 
-  private record OfSerial(long serial) implements Glue {}
+  private record OfSerial(long serial) implements Age {}
 
-  private record Outdated(long at) implements Glue {}
+  private record Outdated(long at) implements Age {}
 
-  private record Transfers(int open, long lastEndedAt) {}
+  /**
+   * @param names never changed
+   */
+  private record Glue(BitSet names, Age age) {}
 
   /** Anybody's update may cause one, and each may be a question to named. */
   private final Semaphore looks = new Semaphore(2);
 
   private final LongSupplier nanoTime;
   private final Map<Name, Glue> glue = new ConcurrentHashMap<>();
-  private final Map<Name, Transfers> transfers = new ConcurrentHashMap<>();
+  private final Map<Name, Integer> transfers = new ConcurrentHashMap<>();
+  private final Map<Name, Long> brokenOffAt = new ConcurrentHashMap<>();
 
   /**
    * Makes it.
@@ -52,27 +64,61 @@ public final class References {
     this.nanoTime = nanoTime;
   }
 
-  /** named has given this answer from that zone. For the root it makes glue of its NS records. */
+  /** named has given this whole answer from that zone. */
   public void answered(Name zone, byte[] answer) {
-    if (zone.equals(Name.root) || AliasedAnswer.mayBeReferral(answer)) {
-      glue.put(zone, new Given(nanoTime.getAsLong()));
+    Set<Name> names = AliasedAnswer.ofReferral(answer);
+    if (!names.isEmpty()) {
+      BitSet bits = new BitSet();
+      names.forEach(name -> bits.set(bitOf(name)));
+      given(zone, bits);
     }
   }
 
+  /** named has given an answer from that zone that was truncated, and may have been a referral. */
+  public void answeredInPart(Name zone) {
+    BitSet all = new BitSet();
+    all.set(0, BITS);
+    given(zone, all);
+  }
+
+  private void given(Name zone, BitSet names) {
+    glue.compute(
+        zone,
+        (_, before) -> {
+          if (before != null) {
+            names.or(before.names);
+          }
+          return new Glue(names, new Given(nanoTime.getAsLong()));
+        });
+  }
+
+  private static int bitOf(Name name) {
+    return Math.floorMod(new NameKey(name).hashCode(), BITS);
+  }
+
   void transferBegins(Name zone) {
-    transfers.values().removeIf(this::areOver); // clients choose the names
-    transfers.compute(zone, (_, its) -> new Transfers(its == null ? 1 : its.open + 1, 0));
+    transfers.merge(zone, 1, Integer::sum);
   }
 
-  void transferEnds(Name zone) {
-    transfers.computeIfPresent(zone, (_, its) -> new Transfers(its.open - 1, nanoTime.getAsLong()));
+  /**
+   * @param isComplete else named has yet to notice
+   */
+  void transferEnds(Name zone, boolean isComplete) {
+    if (!isComplete) {
+      brokenOffAt.values().removeIf(this::isLongAgo);
+      brokenOffAt.put(zone, nanoTime.getAsLong());
+    }
+    transfers.computeIfPresent(zone, (_, open) -> open == 1 ? null : open - 1);
   }
 
-  /** Whether there may be some. It takes three such questions to see that glue is gone. */
-  public boolean mayExist(Name zone, Serial serial) throws IOException, InterruptedException {
-    Transfers its = transfers.get(zone);
-    if (its != null && !areOver(its)) {
-      return true;
+  /**
+   * Those names of a zone, and some more; empty if there is none. It takes three such questions to
+   * see that glue is gone.
+   */
+  public Optional<Predicate<Name>> names(Name zone, Serial serial)
+      throws IOException, InterruptedException {
+    if (transfers.containsKey(zone) || wasBrokenOffJustNow(zone)) {
+      return Optional.of(_ -> true);
     }
     if (glue.containsKey(zone) && looks.tryAcquire()) {
       try {
@@ -81,29 +127,33 @@ public final class References {
         looks.release();
       }
     }
-    return glue.containsKey(zone);
+    return Optional.ofNullable(glue.get(zone)).map(its -> name -> its.names.get(bitOf(name)));
+  }
+
+  private boolean wasBrokenOffJustNow(Name zone) {
+    Long at = brokenOffAt.get(zone);
+    return at != null && !isLongAgo(at);
   }
 
   private void lookAtGlue(Name zone, Serial serial) throws IOException, InterruptedException {
     Glue known = glue.get(zone);
-    switch (known) {
-      case null -> {}
-      case Given _ -> serial.read().ifPresent(now -> glue.replace(zone, known, new OfSerial(now)));
-      case OfSerial(long then) ->
-          serial
-              .read()
-              .filter(now -> now != then)
-              .ifPresent(_ -> glue.replace(zone, known, new Outdated(nanoTime.getAsLong())));
+    if (known == null) {
+      return;
+    }
+    Consumer<Age> becomes = age -> glue.replace(zone, known, new Glue(known.names, age));
+    switch (known.age) {
+      case Given _ -> serial.read().map(OfSerial::new).ifPresent(becomes);
+      case OfSerial(long then) -> {
+        if (serial.read().filter(now -> now != then).isPresent()) {
+          becomes.accept(new Outdated(nanoTime.getAsLong()));
+        }
+      }
       case Outdated(long at) -> {
         if (isLongAgo(at)) {
           glue.remove(zone, known);
         }
       }
     }
-  }
-
-  private boolean areOver(Transfers its) {
-    return its.open == 0 && isLongAgo(its.lastEndedAt);
   }
 
   private boolean isLongAgo(long at) {

@@ -38,6 +38,7 @@ final class TransferPath {
   private final Commits commits;
   private final DnsPool named;
   private final OldVersions oldVersions;
+  private final References references;
   private final Replies replies;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
@@ -61,6 +62,7 @@ final class TransferPath {
       Commits commits,
       DnsPool named,
       OldVersions oldVersions,
+      References references,
       Replies replies,
       GatewaySettings settings,
       GatewayCounters counters,
@@ -69,6 +71,7 @@ final class TransferPath {
     this.commits = commits;
     this.named = named;
     this.oldVersions = oldVersions;
+    this.references = references;
     this.replies = replies;
     this.settings = settings;
     this.counters = counters;
@@ -117,7 +120,12 @@ final class TransferPath {
               try (var turn = turns.take(key);
                   var _ = oldVersions.hold(query.name(), key, relay)) {
                 relay.turn = Optional.of(turn);
+                relay.onLong = () -> references.transferBegins(query.name());
                 return relay(named, relay);
+              } finally {
+                if (relay.isLong) {
+                  references.transferEnds(query.name(), relay.progress.complete());
+                }
               }
             } catch (Admission.QueueFullException e) {
               return turnedAway(e);
@@ -221,6 +229,10 @@ final class TransferPath {
     /** Of a client's transfer from this member's named. */
     private Optional<TransferTurns.Turn> turn = Optional.empty();
 
+    /** Run when named has granted it, and has more to send than the first message. */
+    private Runnable onLong = () -> {};
+
+    private boolean isLong;
     private boolean begun;
     private long waited;
     private OptionalLong waitsSince = OptionalLong.empty();
@@ -269,6 +281,10 @@ final class TransferPath {
         return false;
       }
       boolean more = progress.take(part);
+      if (more) {
+        isLong = true;
+        onLong.run();
+      }
       if (progress.serial().isPresent()) {
         gate.await(progress.serial().getAsLong());
       }

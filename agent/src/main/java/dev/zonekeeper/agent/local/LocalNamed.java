@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -155,9 +156,16 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     boolean isShort =
         isWhole && answer.length <= SHORT_ANSWER && RrsetCopies.dataIn(answer) <= SHORT_ANSWER;
     if (!isShort && hasNothing(zone, owner)) {
+      if (!isWhole) {
+        references.answeredInPart(zone);
+      }
       return question.noData();
     }
-    return isWhole ? answer : pool.exchange(question.query(), ANSWER_LIMIT);
+    if (!isWhole) {
+      answer = pool.exchange(question.query(), ANSWER_LIMIT);
+      references.answered(zone, answer);
+    }
+    return answer;
   }
 
   /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */
@@ -179,8 +187,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
-  public boolean mayKeepVersions(Name zone) throws IOException, InterruptedException {
-    return references.mayExist(zone, () -> soa(zone).map(SOARecord::getSerial));
+  public Optional<Predicate<Name>> withVersions(Name zone)
+      throws IOException, InterruptedException {
+    return references.names(zone, () -> soa(zone).map(SOARecord::getSerial));
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -228,8 +229,8 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public boolean mayKeepVersions(Name zone) {
-    return false;
+  public Optional<Predicate<Name>> withVersions(Name zone) {
+    return Optional.empty();
   }
 
   @Override

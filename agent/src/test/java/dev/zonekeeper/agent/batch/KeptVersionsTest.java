@@ -43,6 +43,16 @@ class KeptVersionsTest {
   }
 
   @Test
+  void nor_at_other_names_than_those_that_it_refers_to() throws Exception {
+    zone.keepsVersionsOf("glue");
+
+    assertThat(admitted(heavy, 100)).isEqualTo(100);
+    assertThat(zone.questions()).isZero();
+    assertThat(versions.passedBy(NamedFixture.ZONE, heavy.message())).isZero();
+    assertThat(admitted(addingAndDeleting("glue", 1_000), 100)).isEqualTo(6);
+  }
+
+  @Test
   void the_versions_go_with_the_references() throws Exception {
     admitted(heavy, 6);
     zone.keepsVersions(false);
@@ -58,7 +68,7 @@ class KeptVersionsTest {
     assertThat(admitted(heavy, 100)).isEqualTo(6);
     assertThat(admitted(heavy, 100)).isEqualTo(6);
 
-    now.addAndGet(999);
+    now.addAndGet(299);
     assertThat(admits(heavy)).isFalse();
     now.addAndGet(1);
 

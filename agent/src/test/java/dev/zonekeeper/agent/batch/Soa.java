@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -26,7 +27,7 @@ final class Soa implements NamedZones {
   private boolean isGone;
   private boolean isHidden;
   private boolean hasLongRecords;
-  private boolean keepsVersions;
+  private Optional<Predicate<Name>> withVersions = Optional.empty();
   private volatile Optional<Runnable> onLoad = Optional.empty();
   private int transfers;
   private int questions;
@@ -110,8 +111,8 @@ final class Soa implements NamedZones {
   }
 
   @Override
-  public boolean mayKeepVersions(Name zone) {
-    return keepsVersions;
+  public Optional<Predicate<Name>> withVersions(Name zone) {
+    return withVersions;
   }
 
   @Override
@@ -121,7 +122,11 @@ final class Soa implements NamedZones {
   }
 
   void keepsVersions(boolean does) {
-    keepsVersions = does;
+    withVersions = does ? Optional.of(_ -> true) : Optional.empty();
+  }
+
+  void keepsVersionsOf(String name) {
+    withVersions = Optional.of(Updates.name(name)::equals);
   }
 
   /** From now on it can be loaded anew. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -389,6 +390,22 @@ class GatewayTransferTest {
 
     assertThat(leader.heldBack()).containsExactly("old_versions: key " + Scene.KEY.name());
     assertThatThrownBy(slow::receive).hasMessage("closed by the server");
+  }
+
+  /** Or anybody could have the zone loaded anew, and its clients held back. */
+  @Test
+  void aTransferThatIsRefusedRefersToNoNames() throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does((message, exchange) -> {
+      if (leader.references.names(ZONE, Optional::empty).isEmpty()) {
+        exchange.answer(Wire.withRcode(answer(message), Rcode.REFUSED));
+      }
+    });
+
+    byte[] refusal = scene.tcp(leader).ask(query(1, ZONE, Type.AXFR).toWire());
+
+    assertThat(Wire.rcode(refusal)).isEqualTo(Rcode.REFUSED);
+    assertThat(leader.references.names(ZONE, Optional::empty)).isEmpty();
   }
 
   @Test

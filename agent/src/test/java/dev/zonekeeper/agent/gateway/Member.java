@@ -38,6 +38,7 @@ final class Member implements AutoCloseable {
   private final Map<String, DnsPool> others = new ConcurrentHashMap<>();
   private final List<DnsPool> pools = new ArrayList<>();
   final AtomicBoolean isMemoryTight = new AtomicBoolean();
+  final References references = new References(() -> 0);
   private final AtomicLong stoodStill = new AtomicLong();
   private final GatewayCounters counters = new GatewayCounters(meters);
   private volatile long stride;
@@ -51,7 +52,7 @@ final class Member implements AutoCloseable {
             this::to,
             oneByOne(opened(named.pool())),
             opened(named.pool()),
-            new References(System::nanoTime),
+            references,
             new Replies(keys),
             () -> Set.of(Wire.ZONE),
             full::contains,

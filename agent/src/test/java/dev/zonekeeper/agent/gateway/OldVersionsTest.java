@@ -17,10 +17,7 @@ class OldVersionsTest implements OldVersions.Transfer {
   private long namesEmptied = 70_000;
   private final OldVersions versions =
       new OldVersions(
-          new References(() -> 0),
-          () -> true,
-          _ -> namesEmptied,
-          new GatewayCounters(new SimpleMeterRegistry()).limits());
+          () -> true, _ -> namesEmptied, new GatewayCounters(new SimpleMeterRegistry()).limits());
   private final OldVersions.Held held = versions.hold(ZONE, Optional.empty(), this);
   private Duration waited = Duration.ofSeconds(1);
   private int ended;

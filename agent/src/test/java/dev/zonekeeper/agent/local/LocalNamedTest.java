@@ -83,11 +83,11 @@ class LocalNamedTest {
     Record server = new NSRecord(cut, DClass.IN, 60, Name.root);
     local.change(local.soa(ZONE).orElseThrow(), List.of(), List.of(server));
     local.at(ZONE, ZONE, Type.NS);
-    assertThat(local.mayKeepVersions(ZONE)).isFalse();
+    assertThat(local.withVersions(ZONE)).isEmpty();
 
     local.at(ZONE, cut, Type.ANY);
 
-    assertThat(local.mayKeepVersions(ZONE)).isTrue();
+    assertThat(local.withVersions(ZONE).orElseThrow()).accepts(cut);
   }
 
   @Test
