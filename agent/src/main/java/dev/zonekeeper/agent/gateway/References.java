@@ -74,8 +74,8 @@ public final class References {
     }
   }
 
-  /** named has given an answer from that zone that was truncated, and may have been a referral. */
-  public void answeredInPart(Name zone) {
+  /** An answer from that zone was truncated, or has not come in time. */
+  public void mayHaveReferred(Name zone) {
     BitSet all = new BitSet();
     all.set(0, BITS);
     given(zone, all);

@@ -150,22 +150,32 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   private byte[] ask(Name zone, Name owner, int type) throws IOException, InterruptedException {
     Question question = new Question(owner, type);
-    byte[] answer = udp.exchange(question.query(), ANSWER_LIMIT);
-    references.answered(zone, answer);
+    byte[] answer = ask(udp, zone, question);
     boolean isWhole = !new Header(answer).getFlag(Flags.TC);
     boolean isShort =
         isWhole && answer.length <= SHORT_ANSWER && RrsetCopies.dataIn(answer) <= SHORT_ANSWER;
+    if (!isWhole && !new Header(answer).getFlag(Flags.AA)) {
+      references.mayHaveReferred(zone); // before anything else can fail
+    }
     if (!isShort && hasNothing(zone, owner)) {
       if (!isWhole) {
-        references.answeredInPart(zone);
+        references.mayHaveReferred(zone); // after an alias
       }
       return question.noData();
     }
-    if (!isWhole) {
-      answer = pool.exchange(question.query(), ANSWER_LIMIT);
+    return isWhole ? answer : ask(pool, zone, question);
+  }
+
+  private byte[] ask(Exchanger way, Name zone, Question question)
+      throws IOException, InterruptedException {
+    try {
+      byte[] answer = way.exchange(question.query(), ANSWER_LIMIT);
       references.answered(zone, answer);
+      return answer;
+    } catch (IOException e) {
+      references.mayHaveReferred(zone);
+      throw e;
     }
-    return answer;
   }
 
   /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */

@@ -15,6 +15,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.net.ServerLimits;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +58,16 @@ class GatewayQueryTest {
     assertThat(scene.tcp(leader).ask(sent)).isEqualTo(expected);
     assertThat(scene.udp(standby).ask(sent)).isEqualTo(expected);
     assertThat(leader.named.received()).hasSize(3).allMatch(each -> each.length == sent.length);
+  }
+
+  @Test
+  void aQueryThatGetsNoAnswerMayHaveLeftGlue() throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does((_, exchange) -> exchange.abort());
+
+    scene.tcp(leader).ask(query(7, HOST, Type.A).toWire());
+
+    assertThat(leader.references.names(Wire.ZONE, Optional::empty)).isPresent();
   }
 
   @Test

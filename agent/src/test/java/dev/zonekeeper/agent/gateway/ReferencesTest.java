@@ -80,7 +80,7 @@ class ReferencesTest {
 
   @Test
   void aTruncatedAnswerMayHaveBeenOne() throws Exception {
-    references.answeredInPart(ZONE);
+    references.mayHaveReferred(ZONE);
 
     assertThat(references.names(ZONE, Optional::empty).orElseThrow()).accepts(ZONE, SERVER);
   }

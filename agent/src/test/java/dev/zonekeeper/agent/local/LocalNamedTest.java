@@ -91,6 +91,14 @@ class LocalNamedTest {
   }
 
   @Test
+  void soMayALookThatGetsNoAnswer() throws Exception {
+    server.stop(LIMIT);
+    assertThatIOException().isThrownBy(() -> local.at(ZONE, ZONE, Type.A));
+
+    assertThat(local.references().names(ZONE, Optional::empty)).isPresent();
+  }
+
+  @Test
   void namedIsNotAskedAboutAZoneThatItHasNot() throws Exception {
     Name below = Name.fromString("below", ZONE);
     server.stop(LIMIT); // so that a question would fail
