@@ -74,11 +74,7 @@ final class Judge {
   Optional<Verdict> of(List<ClientUpdate> updates, Batch batch, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     Exchanger named =
-        (message, atMost) -> {
-          try (var _ = safeguards.placeAtNamed(updates, message)) {
-            return way.exchange(batch, message, atMost);
-          }
-        };
+        safeguards.wayOf(updates, (message, atMost) -> way.exchange(batch, message, atMost));
     try (var _ = rewrites.meter(updates.getFirst())) {
       return updates.size() == 1
           ? Optional.of(Verdict.of(alone(updates.getFirst(), named, timeout)))

@@ -7,6 +7,7 @@ import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.ServerAddresses;
 import dev.zonekeeper.dns.TypesAtNames;
+import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.util.List;
@@ -97,6 +98,7 @@ final class Safeguards {
   private final LargeChanges largeChanges;
   private final LargeRrsets largeRrsets;
   private final KeptVersions versions;
+  private final Rollbacks rollbacks;
   private final PolicyWork policy;
   private final RareTypes rareTypes = new RareTypes();
   private final Doubts doubts;
@@ -122,6 +124,7 @@ final class Safeguards {
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
     this.versions = new KeptVersions(zones, looks, Thread::startVirtualThread, nanoTime);
+    this.rollbacks = new Rollbacks(looks, doubts, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;
@@ -138,6 +141,10 @@ final class Safeguards {
     long arrived = nanoTime.getAsLong();
     if (doubts.mayUndo(update)) {
       throw new NotSentException("named may yet apply an earlier update of one of its names");
+    }
+    if (rollbacks.holds(update)) {
+      onRefused.accept(update.zone());
+      throw Rollbacks.held();
     }
     boolean mayBeTooLarge =
         Math.max(update.mostChanged(), update.lookups()) > LargeChanges.MOST
@@ -192,6 +199,17 @@ final class Safeguards {
   private PlacesOfKeys.Place placeFor(ClientUpdate update)
       throws NotSentException, InterruptedException {
     return hasRights(update) ? looking.take(update) : PlacesOfKeys.Place.NONE;
+  }
+
+  /** The way for those that were let through, which waits until they may go. */
+  Exchanger wayOf(List<ClientUpdate> updates, Exchanger named) {
+    return (message, timeout) -> {
+      try (var _ = placeAtNamed(updates, message)) {
+        return hasRights(updates.getFirst())
+            ? rollbacks.exchange(updates, named, message, timeout)
+            : named.exchange(message, timeout);
+      }
+    };
   }
 
   /**
@@ -252,6 +270,7 @@ final class Safeguards {
       ClientUpdate first = updates.getFirst();
       DsAtNameServer ds = dsAddedBy(updates);
       return updates.stream().noneMatch(doubts::mayUndo)
+          && updates.stream().noneMatch(rollbacks::holds)
           && (hasRights(first) || largeChanges.needNoLook(updates))
           && !policy.isTooMuch(updates)
           && largeChanges.changeFewTogether(updates)

@@ -1,0 +1,126 @@
+package dev.zonekeeper.agent.batch;
+
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.JoinedUpdate;
+import dev.zonekeeper.dns.UpdateExtent;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+
+/**
+ * Gives a key a rest when {@code named} has had to take back many changes at one name. It passes
+ * them all for each of them, seconds for 10,000, while other zones wait; and as the zone is then
+ * what it was, the same short message can come again at once. Thread-safe.
+ */
+final class Rollbacks {
+  /** Changes at one name. To take so many back takes 20 ms. */
+  static final int MANY = 1_000;
+
+  /** Nobody asks why named has taken less. */
+  static final Duration SLOW = Duration.ofMillis(200);
+
+  /** So many times as long as named took. */
+  private static final int REST = 3;
+
+  private static final Duration LONGEST_REST = Duration.ofMinutes(1);
+
+  private final ZoneLooks looks;
+  private final Doubts doubts;
+  private final LongSupplier nanoTime;
+
+  /** By key. */
+  private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
+
+  Rollbacks(ZoneLooks looks, Doubts doubts, LongSupplier nanoTime) {
+    this.looks = looks;
+    this.doubts = doubts;
+    this.nanoTime = nanoTime;
+  }
+
+  static NotSentException held() {
+    return new NotSentException("named has just had to take back many changes of this key");
+  }
+
+  /** Whether its key rests, and it may change many records of a name. The others go on. */
+  boolean holds(ClientUpdate update) {
+    if (restsUntil.isEmpty()) {
+      return false;
+    }
+    long now = nanoTime.getAsLong();
+    restsUntil.values().removeIf(until -> until - now <= 0);
+    return restsUntil.containsKey(update.key().name()) && !suspects(update).isEmpty();
+  }
+
+  /** Sends the message that these updates of one key are in, and sees what it costs. */
+  byte[] exchange(List<ClientUpdate> updates, Exchanger named, byte[] message, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    if (updates.stream().anyMatch(this::holds)) {
+      throw held(); // they have waited behind that of another zone
+    }
+    long begun = nanoTime.getAsLong();
+    try {
+      byte[] answer = named.exchange(message, timeout);
+      if (!JoinedUpdate.isApplied(answer)) {
+        mayBeTakenBack(updates, begun);
+      }
+      return answer;
+    } catch (OutcomeUnknownException e) {
+      doubts.whenOver(message, () -> mayBeTakenBack(updates, begun));
+      throw e;
+    }
+  }
+
+  /** The time alone does not tell: they may have waited for the disk, or for those of others. */
+  private void mayBeTakenBack(List<ClientUpdate> updates, long begun) {
+    long ended = nanoTime.getAsLong();
+    long rest = REST * (ended - begun);
+    try {
+      if (ended - begun >= SLOW.toNanos() && changeManyAtAName(updates)) {
+        restsUntil.compute(
+            updates.getFirst().key().name(),
+            (_, until) -> {
+              long left = until == null ? 0 : Math.max(until - ended, 0);
+              return ended + Math.min(left + rest, LONGEST_REST.toNanos());
+            });
+      }
+    } catch (IOException _) {
+      // named is slow for all, or gone
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** So they do where no answer shows what the name has, as below a delegation. */
+  private boolean changeManyAtAName(List<ClientUpdate> updates)
+      throws IOException, InterruptedException {
+    Questions questions = looks.questionsOfBatch(updates.getFirst(), 1);
+    for (ClientUpdate update : updates) {
+      UpdateExtent extent = UpdateExtent.of(update.message());
+      if (!questions.allAt(suspects(update), Type.ANY, extent::take)) {
+        return !questions.wereTooSlow();
+      }
+      if (!withMany(extent.ofEach()).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Name> suspects(ClientUpdate update) {
+    return update.mostChanged() < MANY
+        ? List.of()
+        : withMany(UpdateExtent.mostOfEach(update.message()));
+  }
+
+  private static List<Name> withMany(Map<Name, Integer> changes) {
+    return changes.keySet().stream().filter(name -> changes.get(name) >= MANY).toList();
+  }
+}

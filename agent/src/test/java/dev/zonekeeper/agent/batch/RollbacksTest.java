@@ -1,0 +1,148 @@
+package dev.zonekeeper.agent.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.zonekeeper.dns.ClientUpdate;
+import dev.zonekeeper.dns.Replies;
+import dev.zonekeeper.dns.net.Exchanger;
+import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.TXTRecord;
+
+/** As {@link Safeguards} applies them. */
+class RollbacksTest {
+  private static final Duration LONG = Duration.ofSeconds(2);
+
+  private final Soa zone = new Soa();
+  private final AtomicLong now = new AtomicLong();
+  private final Semaphore lateAnswers = new Semaphore(0);
+  private final Doubts late =
+      new Doubts((message, _) -> {
+        lateAnswers.acquire();
+        return message;
+      });
+  private final Safeguards safeguards =
+      new Safeguards(
+          zone,
+          late,
+          (_, _) -> true,
+          new Replies(() -> Updates.RING, Clock.systemUTC()),
+          _ -> {},
+          now::get);
+
+  private final ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 500));
+  private final ClientUpdate deletion = Updates.read(Updates.deleting("y"));
+  private final ClientUpdate small = Updates.read(Updates.adding("z"));
+
+  @Test
+  void a_key_rests_three_times_as_long_as_named_took() throws Exception {
+    send(heavy, Rcode.REFUSED, LONG);
+
+    now.addAndGet(3 * LONG.toNanos() - 1);
+    assertThat(isHeld(heavy)).isTrue();
+    now.incrementAndGet();
+    assertThat(isHeld(heavy)).isFalse();
+  }
+
+  @Test
+  void meanwhile_its_small_updates_go_on_and_all_of_other_keys() throws Exception {
+    send(heavy, Rcode.SERVFAIL, LONG);
+
+    assertThat(isHeld(small)).isFalse();
+    assertThat(isHeld(Updates.ofAnotherKey("x ".repeat(1_000).split(" ")))).isFalse();
+    assertThat(isHeld(deletion)).isTrue();
+  }
+
+  @Test
+  void company_does_not_get_one_through() throws Exception {
+    send(heavy, Rcode.REFUSED, LONG);
+
+    assertThat(safeguards.mayGoTogether(List.of(small, heavy))).isFalse();
+  }
+
+  @Test
+  void nor_that_it_was_let_through_before() throws Exception {
+    send(heavy, Rcode.REFUSED, LONG);
+
+    assertThatThrownBy(() -> send(heavy, Rcode.REFUSED, LONG)).isInstanceOf(NotSentException.class);
+  }
+
+  @Test
+  void what_is_applied_or_refused_quickly_costs_no_rest_and_no_question() throws Exception {
+    send(heavy, Rcode.NOERROR, LONG);
+    send(heavy, Rcode.REFUSED, Rollbacks.SLOW.minusNanos(1));
+
+    assertThat(zone.questions()).isZero();
+    assertThat(isHeld(heavy)).isFalse();
+  }
+
+  @Test
+  void who_has_only_waited_for_named_is_not_blamed() throws Exception {
+    send(deletion, Rcode.REFUSED, LONG);
+
+    assertThat(isHeld(deletion)).isFalse();
+  }
+
+  @Test
+  void a_short_update_counts_with_all_that_it_deletes() throws Exception {
+    zone.has(
+        IntStream.range(0, Rollbacks.MANY)
+            .mapToObj(i -> new TXTRecord(Updates.name("y"), DClass.IN, 60, "" + i))
+            .toList());
+
+    send(deletion, Rcode.REFUSED, LONG);
+
+    assertThat(isHeld(deletion)).isTrue();
+  }
+
+  @Test
+  void and_with_all_that_it_might_where_no_answer_tells() throws Exception {
+    zone.isHidden();
+
+    send(deletion, Rcode.REFUSED, LONG);
+
+    assertThat(isHeld(deletion)).isTrue();
+  }
+
+  @Test
+  void one_that_was_given_up_counts_when_named_has_answered_it() throws Exception {
+    Exchanger way = safeguards.wayOf(List.of(heavy), late);
+    assertThatThrownBy(() -> way.exchange(heavy.message(), Duration.ZERO))
+        .isInstanceOf(OutcomeUnknownException.class);
+
+    now.addAndGet(LONG.toNanos());
+    lateAnswers.release();
+
+    await().until(() -> isHeld(deletion));
+  }
+
+  private void send(ClientUpdate update, int rcode, Duration takes) throws Exception {
+    Exchanger named =
+        (message, _) -> {
+          now.addAndGet(takes.toNanos());
+          return WithBatches.answer(message, rcode);
+        };
+    byte[] _ = safeguards.wayOf(List.of(update), named).exchange(update.message(), LONG);
+  }
+
+  private boolean isHeld(ClientUpdate update) throws InterruptedException {
+    try {
+      assertThat(safeguards.refusal(update)).isEmpty();
+      return false;
+    } catch (NotSentException e) {
+      assertThat(e).hasMessageContaining("take back");
+      return true;
+    }
+  }
+}
