@@ -164,7 +164,7 @@ final class QueryPath {
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
-      zones.askedBy(query).forEach(references::mayHaveReferred);
+      zones.askedBy(query).forEach(references::mayYetRefer);
       return unanswered(query, e);
     }
     zones.askedBy(query).forEach(zone -> references.answered(zone, answer));

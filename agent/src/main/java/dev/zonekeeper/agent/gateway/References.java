@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.gateway;
 
 import dev.zonekeeper.dns.AliasedAnswer;
 import dev.zonekeeper.dns.NameKey;
+import dev.zonekeeper.dns.Replies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
@@ -24,6 +25,9 @@ public final class References {
   /** named does not let go at once. It takes some milliseconds as a rule. */
   static final Duration LINGERS = Duration.ofSeconds(1);
 
+  /** For so long named may still get to a question that it has not answered in time. */
+  static final Duration LATE = Duration.ofMinutes(1);
+
   /** Names share bits: anybody may ask for any number of referrals. */
   private static final int BITS = 16_384;
 
@@ -36,6 +40,9 @@ public final class References {
   /** What is known since the last referral. */
   private sealed interface Age {}
 
+  /**
+   * @param at at the latest: that may be to come
+   */
   private record Given(long at) implements Age {}
 
   private record OfSerial(long serial) implements Age {}
@@ -64,31 +71,42 @@ public final class References {
     this.nanoTime = nanoTime;
   }
 
-  /** named has given this whole answer from that zone. */
+  /** named has given this answer from that zone. A truncated one may be empty, also over TCP. */
   public void answered(Name zone, byte[] answer) {
+    if (Replies.isTruncated(answer)) {
+      given(zone, all(), Duration.ZERO);
+      return;
+    }
     Set<Name> names = AliasedAnswer.ofReferral(answer);
     if (!names.isEmpty()) {
       BitSet bits = new BitSet();
       names.forEach(name -> bits.set(bitOf(name)));
-      given(zone, bits);
+      given(zone, bits, Duration.ZERO);
     }
   }
 
-  /** An answer from that zone was truncated, or has not come in time. */
-  public void mayHaveReferred(Name zone) {
-    BitSet all = new BitSet();
-    all.set(0, BITS);
-    given(zone, all);
+  /** An answer from that zone has not come in time: it may be made after the next changes. */
+  public void mayYetRefer(Name zone) {
+    given(zone, all(), LATE);
   }
 
-  private void given(Name zone, BitSet names) {
+  private static BitSet all() {
+    BitSet all = new BitSet();
+    all.set(0, BITS);
+    return all;
+  }
+
+  private void given(Name zone, BitSet names, Duration within) {
     glue.compute(
         zone,
         (_, before) -> {
-          if (before != null) {
-            names.or(before.names);
+          long at = nanoTime.getAsLong() + within.toNanos();
+          if (before == null) {
+            return new Glue(names, new Given(at));
           }
-          return new Glue(names, new Given(nanoTime.getAsLong()));
+          names.or(before.names);
+          boolean isLater = before.age instanceof Given(long other) && other - at > 0;
+          return new Glue(names, isLater ? before.age : new Given(at));
         });
   }
 
@@ -142,7 +160,11 @@ public final class References {
     }
     Consumer<Age> becomes = age -> glue.replace(zone, known, new Glue(known.names, age));
     switch (known.age) {
-      case Given _ -> serial.read().map(OfSerial::new).ifPresent(becomes);
+      case Given(long at) -> {
+        if (nanoTime.getAsLong() - at >= 0) {
+          serial.read().map(OfSerial::new).ifPresent(becomes);
+        }
+      }
       case OfSerial(long then) -> {
         if (serial.read().filter(now -> now != then).isPresent()) {
           becomes.accept(new Outdated(nanoTime.getAsLong()));

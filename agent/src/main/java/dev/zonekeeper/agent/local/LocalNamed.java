@@ -16,6 +16,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.Delta;
 import dev.zonekeeper.dns.Question;
+import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.TransferProgress;
 import dev.zonekeeper.dns.TransferReader;
@@ -36,7 +37,6 @@ import java.util.function.Predicate;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
-import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
@@ -144,38 +144,30 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     if (files.isInZoneBelow(zone, owner)) {
       return Optional.empty();
     }
-    byte[] answer = ask(zone, owner, type);
-    return files.isInZoneBelow(zone, owner) ? Optional.empty() : Optional.of(answer); // a new one
+    try {
+      byte[] answer = ask(zone, owner, type);
+      return files.isInZoneBelow(zone, owner) ? Optional.empty() : Optional.of(answer); // a new one
+    } catch (IOException e) {
+      references.mayYetRefer(zone);
+      throw e;
+    }
   }
 
   private byte[] ask(Name zone, Name owner, int type) throws IOException, InterruptedException {
     Question question = new Question(owner, type);
-    byte[] answer = ask(udp, zone, question);
-    boolean isWhole = !new Header(answer).getFlag(Flags.TC);
+    byte[] answer = udp.exchange(question.query(), ANSWER_LIMIT);
+    boolean isWhole = !Replies.isTruncated(answer);
     boolean isShort =
         isWhole && answer.length <= SHORT_ANSWER && RrsetCopies.dataIn(answer) <= SHORT_ANSWER;
-    if (!isWhole && !new Header(answer).getFlag(Flags.AA)) {
-      references.mayHaveReferred(zone); // before anything else can fail
-    }
     if (!isShort && hasNothing(zone, owner)) {
-      if (!isWhole) {
-        references.mayHaveReferred(zone); // after an alias
-      }
+      references.answered(zone, answer);
       return question.noData();
     }
-    return isWhole ? answer : ask(pool, zone, question);
-  }
-
-  private byte[] ask(Exchanger way, Name zone, Question question)
-      throws IOException, InterruptedException {
-    try {
-      byte[] answer = way.exchange(question.query(), ANSWER_LIMIT);
-      references.answered(zone, answer);
-      return answer;
-    } catch (IOException e) {
-      references.mayHaveReferred(zone);
-      throw e;
+    if (!isWhole) {
+      answer = pool.exchange(question.query(), ANSWER_LIMIT);
     }
+    references.answered(zone, answer);
+    return answer;
   }
 
   /** Asked by a prerequisite, which no wildcard meets (RFC 2136 section 1.1.3). */

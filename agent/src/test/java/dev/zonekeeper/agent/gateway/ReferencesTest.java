@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
@@ -80,9 +81,26 @@ class ReferencesTest {
 
   @Test
   void aTruncatedAnswerMayHaveBeenOne() throws Exception {
-    references.mayHaveReferred(ZONE);
+    Message empty = new Message();
+    empty.getHeader().setFlag(Flags.TC);
+
+    references.answered(ZONE, empty.toWire());
 
     assertThat(references.names(ZONE, Optional::empty).orElseThrow()).accepts(ZONE, SERVER);
+  }
+
+  @Test
+  void oneThatIsLateMayBeMadeAfterTheNextChangesWhateverIsAnsweredMeanwhile() throws Exception {
+    references.mayYetRefer(ZONE);
+    references.answered(ZONE, withServer(ZONE, Section.AUTHORITY));
+    mayExist(ZONE);
+    serial++;
+    assertThat(remain()).isTrue();
+
+    now += References.LATE.toNanos();
+    assertThat(remain()).as("until the change after that").isTrue();
+    serial++;
+    assertThat(remain()).isFalse();
   }
 
   @Test
