@@ -141,6 +141,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   @Override
   public Optional<byte[]> at(Name zone, Name owner, int type)
       throws IOException, InterruptedException {
+    if (!owner.subdomain(zone) || (owner.equals(zone) && type == Type.DS)) {
+      return Optional.of(new Question(owner, type).noData()); // another zone would answer
+    }
     if (files.isInZoneBelow(zone, owner)) {
       return Optional.empty();
     }

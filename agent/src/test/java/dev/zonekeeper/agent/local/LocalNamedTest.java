@@ -98,6 +98,15 @@ class LocalNamedTest {
     assertThat(local.references().names(ZONE, Optional::empty)).isPresent();
   }
 
+  /** Its referral would leave glue that nobody knows of. */
+  @Test
+  void noOtherZoneIsAskedAboutTheNamesOfAnUpdate() throws Exception {
+    server.stop(LIMIT); // so that a question would fail
+
+    assertThat(new Message(local.at(ZONE, Name.root, Type.ANY).orElseThrow()).getRcode()).isZero();
+    assertThat(new Message(local.at(ZONE, ZONE, Type.DS).orElseThrow()).getRcode()).isZero();
+  }
+
   @Test
   void namedIsNotAskedAboutAZoneThatItHasNot() throws Exception {
     Name below = Name.fromString("below", ZONE);
