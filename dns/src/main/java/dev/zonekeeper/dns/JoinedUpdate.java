@@ -76,6 +76,18 @@ public final class JoinedUpdate {
     return Peek.of(answer) instanceof Peek.Readable read && read.rcode() == Rcode.NOERROR;
   }
 
+  /**
+   * Whether an answer to any UPDATE says that a prerequisite is not met, so that no change was even
+   * begun (RFC 2136 section 3.2.5).
+   */
+  public static boolean failsByPrerequisite(byte[] answer) {
+    return Peek.of(answer) instanceof Peek.Readable read
+        && switch (read.rcode()) {
+          case Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.NXRRSET, Rcode.YXRRSET -> true;
+          default -> false;
+        };
+  }
+
   /** What named's answer to it says. */
   public Outcome outcome(byte[] answer) {
     if (!isApplied(answer)) {

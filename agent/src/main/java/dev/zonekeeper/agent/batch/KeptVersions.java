@@ -29,6 +29,9 @@ import org.xbill.DNS.Type;
  * added there, also by updates that change nothing in the end or are refused. To take an update
  * back it passes them all for each of its changes, and other zones wait for that thread.
  *
+ * <p>Glue that nobody knows of would let them pile up for good, as it goes only with the next
+ * update that is applied. So from one that is taken back until then all names count as referred to.
+ *
  * <p>Only a look tells how many changes an update makes, so they are counted by lot. The versions
  * go with the references, or else when the zone is loaded anew. For each zone to be used by one
  * thread at a time.
@@ -99,6 +102,7 @@ final class KeptVersions {
   private final Executor background;
   private final LongSupplier nanoTime;
   private final Map<Name, Pile> piles = new ConcurrentHashMap<>();
+  private final Set<Name> lastWasTakenBack = ConcurrentHashMap.newKeySet();
   private final Set<Name> loading = ConcurrentHashMap.newKeySet();
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
 
@@ -118,7 +122,8 @@ final class KeptVersions {
    */
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
-    Optional<Predicate<Name>> kept = zones.withVersions(zone);
+    Optional<Predicate<Name>> kept =
+        lastWasTakenBack.contains(zone) ? Optional.of(_ -> true) : zones.withVersions(zone);
     if (kept.isEmpty()) {
       piles.remove(zone);
       return true;
@@ -140,20 +145,35 @@ final class KeptVersions {
     return false;
   }
 
+  /** named may have taken back an update of the zone. */
+  void mayBeTakenBack(Name zone) {
+    lastWasTakenBack.add(zone);
+  }
+
+  /** named has applied one, be it without any effect. */
+  void isApplied(Name zone) {
+    lastWasTakenBack.remove(zone);
+  }
+
   /**
    * How many versions named may pass for an update that changes nothing, or of which that is not
    * known: a lookup passes those that were taken back. For any thread.
    */
   long passedBy(Name zone, byte[] update) throws IOException, InterruptedException {
     Optional<Predicate<Name>> kept = zones.withVersions(zone);
-    if (kept.isEmpty()) {
+    boolean mayAllBeKept = lastWasTakenBack.contains(zone);
+    if (kept.isEmpty() && !mayAllBeKept) {
       return 0;
     }
     Pile pile = piles.get(zone);
     long passed = 0;
-    for (var lookups : only(kept.get(), Lookups.ofEach(update)).entrySet()) {
+    for (var lookups : Lookups.ofEach(update).entrySet()) {
       long drawn = pile == null ? 0 : pile.at(lookups.getKey());
-      passed += lookups.getValue() * (drawn + ONE_IN); // some may not have been drawn
+      if (kept.isPresent() && kept.get().test(lookups.getKey())) {
+        passed += lookups.getValue() * (drawn + ONE_IN); // some may not have been drawn
+      } else if (mayAllBeKept) {
+        passed += lookups.getValue() * drawn;
+      }
     }
     return passed;
   }

@@ -1,11 +1,8 @@
 package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.dns.ClientUpdate;
-import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.UpdateExtent;
-import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
-import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,15 +30,13 @@ final class Rollbacks {
   private static final Duration LONGEST_REST = Duration.ofMinutes(1);
 
   private final ZoneLooks looks;
-  private final Doubts doubts;
   private final LongSupplier nanoTime;
 
   /** By key. */
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
 
-  Rollbacks(ZoneLooks looks, Doubts doubts, LongSupplier nanoTime) {
+  Rollbacks(ZoneLooks looks, LongSupplier nanoTime) {
     this.looks = looks;
-    this.doubts = doubts;
     this.nanoTime = nanoTime;
   }
 
@@ -59,27 +54,13 @@ final class Rollbacks {
     return restsUntil.containsKey(update.key().name()) && !suspects(update).isEmpty();
   }
 
-  /** Sends the message that these updates of one key are in, and sees what it costs. */
-  byte[] exchange(List<ClientUpdate> updates, Exchanger named, byte[] message, Duration timeout)
-      throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (updates.stream().anyMatch(this::holds)) {
-      throw held(); // they have waited behind that of another zone
-    }
-    long begun = nanoTime.getAsLong();
-    try {
-      byte[] answer = named.exchange(message, timeout);
-      if (!JoinedUpdate.isApplied(answer)) {
-        mayBeTakenBack(updates, begun);
-      }
-      return answer;
-    } catch (OutcomeUnknownException e) {
-      doubts.whenOver(message, () -> mayBeTakenBack(updates, begun));
-      throw e;
-    }
-  }
-
-  /** The time alone does not tell: they may have waited for the disk, or for those of others. */
-  private void mayBeTakenBack(List<ClientUpdate> updates, long begun) {
+  /**
+   * named is through with these updates of one key. The time alone does not tell what they have
+   * cost: they may have waited for the disk, or for those of others.
+   *
+   * @param begun when they were sent, by the clock
+   */
+  void mayBeTakenBack(List<ClientUpdate> updates, long begun) {
     long ended = nanoTime.getAsLong();
     long rest = REST * (ended - begun);
     try {

@@ -3,13 +3,16 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
+import dev.zonekeeper.dns.JoinedUpdate;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.RrsetCopies;
 import dev.zonekeeper.dns.ServerAddresses;
 import dev.zonekeeper.dns.TypesAtNames;
 import dev.zonekeeper.dns.net.Exchanger;
 import dev.zonekeeper.dns.net.NotSentException;
+import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -124,7 +127,7 @@ final class Safeguards {
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
     this.versions = new KeptVersions(zones, looks, Thread::startVirtualThread, nanoTime);
-    this.rollbacks = new Rollbacks(looks, doubts, nanoTime);
+    this.rollbacks = new Rollbacks(looks, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;
@@ -206,10 +209,35 @@ final class Safeguards {
     return (message, timeout) -> {
       try (var _ = placeAtNamed(updates, message)) {
         return hasRights(updates.getFirst())
-            ? rollbacks.exchange(updates, named, message, timeout)
+            ? watch(updates, named, message, timeout)
             : named.exchange(message, timeout);
       }
     };
+  }
+
+  /** Sends the message that they are in, and sees whether named has to take it back. */
+  private byte[] watch(
+      List<ClientUpdate> updates, Exchanger named, byte[] message, Duration timeout)
+      throws NotSentException, OutcomeUnknownException, InterruptedException {
+    if (updates.stream().anyMatch(rollbacks::holds)) {
+      throw Rollbacks.held(); // they have waited behind that of another zone
+    }
+    Name zone = updates.getFirst().zone();
+    long begun = nanoTime.getAsLong();
+    try {
+      byte[] answer = named.exchange(message, timeout);
+      if (JoinedUpdate.isApplied(answer)) {
+        versions.isApplied(zone);
+      } else if (!JoinedUpdate.failsByPrerequisite(answer)) {
+        versions.mayBeTakenBack(zone);
+        rollbacks.mayBeTakenBack(updates, begun);
+      }
+      return answer;
+    } catch (OutcomeUnknownException e) {
+      versions.mayBeTakenBack(zone);
+      doubts.whenOver(message, () -> rollbacks.mayBeTakenBack(updates, begun));
+      throw e;
+    }
   }
 
   /**

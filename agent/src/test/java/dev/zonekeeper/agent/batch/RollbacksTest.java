@@ -127,6 +127,32 @@ class RollbacksTest {
     await().until(() -> isHeld(deletion));
   }
 
+  /** Glue that nobody knows of may keep them. */
+  @Test
+  void versions_are_counted_from_one_that_is_taken_back_until_one_is_applied() throws Exception {
+    ClientUpdate piling = Updates.read(Updates.addingAndDeleting("x", 1_000));
+    send(small, Rcode.REFUSED, Duration.ZERO);
+    for (int i = 0; i < 6; i++) {
+      assertThat(safeguards.refusal(piling)).isEmpty();
+      send(small, Rcode.NXRRSET, Duration.ZERO);
+    }
+    assertThatThrownBy(() -> safeguards.refusal(piling)).hasMessageContaining("versions");
+    assertThat(safeguards.versionsPassedBy(piling.zone(), piling.message())).isPositive();
+
+    send(small, Rcode.NOERROR, Duration.ZERO);
+
+    assertThat(safeguards.refusal(piling)).isEmpty();
+  }
+
+  @Test
+  void a_prerequisite_that_is_not_met_leaves_nothing_to_take_back() throws Exception {
+    send(heavy, Rcode.YXDOMAIN, LONG);
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(safeguards.refusal(heavy)).isEmpty();
+    }
+  }
+
   private void send(ClientUpdate update, int rcode, Duration takes) throws Exception {
     Exchanger named =
         (message, _) -> {
