@@ -39,7 +39,7 @@ import org.xbill.DNS.Type;
 final class KeptVersions {
   private static final Logger LOG = LoggerFactory.getLogger(KeptVersions.class);
 
-  /** To pass so many takes 0.7 s. */
+  /** To pass so many takes 0.7 s; up to 5 s if they are large, and of another type. */
   static final long MOST_PASSED = 20_000_000;
 
   /** The same for who has no rights, and so may not cause any work to speak of. */
@@ -62,6 +62,9 @@ final class KeptVersions {
      * Only these are kept from a name with more than {@link #MOST}: any key can make it seem so.
      */
     private final Set<Name> keysBeyondMost = new HashSet<>();
+
+    /** By the updates that were admitted last, at most. */
+    private volatile long passed;
 
     synchronized long at(Name name) {
       return (long) drawn[placeOf(name)] * ONE_IN;
@@ -132,6 +135,9 @@ final class KeptVersions {
     List<Changes> all = updates.stream().map(one -> Changes.of(one, kept.get(), ofAName)).toList();
     Pile pile = piles.get(zone);
     if (pile == null || !passTooMany(all, pile) || isLessThanFeared(all, pile, arrived)) {
+      if (pile != null) {
+        pile.passed = passed(all, pile);
+      }
       Writer writer = Writer.of(updates.getFirst());
       count(writer, all);
       if (kept.get().test(zone)) {
@@ -143,6 +149,18 @@ final class KeptVersions {
       loadAnew(zone);
     }
     return false;
+  }
+
+  /** As how many records it counts to pass the versions for those that were admitted last. */
+  int work(Name zone) {
+    Pile pile = piles.get(zone);
+    return pile == null ? 0 : (int) (pile.passed * LargeChanges.MOST / MOST_PASSED);
+  }
+
+  /** How many were counted of a name. For any thread. */
+  long at(Name zone, Name name) {
+    Pile pile = piles.get(zone);
+    return pile == null ? 0 : pile.at(name);
   }
 
   /** named may have taken back an update of the zone. */
@@ -165,10 +183,9 @@ final class KeptVersions {
     if (kept.isEmpty() && !mayAllBeKept) {
       return 0;
     }
-    Pile pile = piles.get(zone);
     long passed = 0;
     for (var lookups : Lookups.ofEach(update).entrySet()) {
-      long drawn = pile == null ? 0 : pile.at(lookups.getKey());
+      long drawn = at(zone, lookups.getKey());
       if (kept.isPresent() && kept.get().test(lookups.getKey())) {
         passed += lookups.getValue() * (drawn + ONE_IN); // some may not have been drawn
       } else if (mayAllBeKept) {
@@ -189,18 +206,23 @@ final class KeptVersions {
   }
 
   private static boolean passTooMany(List<Changes> all, Pile pile) {
+    Name key = all.getFirst().update.key().name();
+    return passed(all, pile) > MOST_PASSED
+        || (pile.keysBeyondMost.contains(key)
+            && all.stream()
+                .flatMap(one -> one.lookups.keySet().stream())
+                .anyMatch(name -> pile.at(name) > MOST));
+  }
+
+  private static long passed(List<Changes> all, Pile pile) {
     long passed = 0;
     for (Changes one : all) {
       for (var lookups : one.lookups.entrySet()) {
-        long versions = pile.at(lookups.getKey());
-        if (versions > MOST && pile.keysBeyondMost.contains(one.update.key().name())) {
-          return true;
-        }
-        passed +=
-            versions * Math.max(lookups.getValue(), one.most.getOrDefault(lookups.getKey(), 0));
+        Name name = lookups.getKey();
+        passed += pile.at(name) * Math.max(lookups.getValue(), one.most.getOrDefault(name, 0));
       }
     }
-    return passed > MOST_PASSED;
+    return passed;
   }
 
   private boolean isLessThanFeared(List<Changes> all, Pile pile, long arrived)

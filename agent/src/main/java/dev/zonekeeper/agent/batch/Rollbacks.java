@@ -18,7 +18,10 @@ import org.xbill.DNS.Type;
  * what it was, the same short message can come again at once. Thread-safe.
  */
 final class Rollbacks {
-  /** Changes at one name. To take so many back takes 20 ms. */
+  /**
+   * Changes at one name. To take so many back takes 20 ms, and so it does for fewer that pass as
+   * many more {@link KeptVersions}.
+   */
   static final int MANY = 1_000;
 
   /** Nobody asks why named has taken less. */
@@ -30,13 +33,15 @@ final class Rollbacks {
   private static final Duration LONGEST_REST = Duration.ofMinutes(1);
 
   private final ZoneLooks looks;
+  private final KeptVersions versions;
   private final LongSupplier nanoTime;
 
   /** By key. */
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
 
-  Rollbacks(ZoneLooks looks, LongSupplier nanoTime) {
+  Rollbacks(ZoneLooks looks, KeptVersions versions, LongSupplier nanoTime) {
     this.looks = looks;
+    this.versions = versions;
     this.nanoTime = nanoTime;
   }
 
@@ -88,20 +93,24 @@ final class Rollbacks {
       if (!questions.allAt(suspects(update), Type.ANY, extent::take)) {
         return !questions.wereTooSlow();
       }
-      if (!withMany(extent.ofEach()).isEmpty()) {
+      if (!withMany(update.zone(), extent.ofEach()).isEmpty()) {
         return true;
       }
     }
     return false;
   }
 
-  private static List<Name> suspects(ClientUpdate update) {
-    return update.mostChanged() < MANY
-        ? List.of()
-        : withMany(UpdateExtent.mostOfEach(update.message()));
+  private List<Name> suspects(ClientUpdate update) {
+    return withMany(update.zone(), UpdateExtent.mostOfEach(update.message()));
   }
 
-  private static List<Name> withMany(Map<Name, Integer> changes) {
-    return changes.keySet().stream().filter(name -> changes.get(name) >= MANY).toList();
+  private List<Name> withMany(Name zone, Map<Name, Integer> changes) {
+    return changes.keySet().stream()
+        .filter(name -> passes(changes.get(name), versions.at(zone, name)) >= MANY * MANY)
+        .toList();
+  }
+
+  private static long passes(int changes, long versions) {
+    return changes * Math.max(changes, versions);
   }
 }

@@ -127,7 +127,7 @@ final class Safeguards {
     this.largeChanges = new LargeChanges(looks);
     this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
     this.versions = new KeptVersions(zones, looks, Thread::startVirtualThread, nanoTime);
-    this.rollbacks = new Rollbacks(looks, nanoTime);
+    this.rollbacks = new Rollbacks(looks, versions, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;
     this.replies = replies;
@@ -250,12 +250,12 @@ final class Safeguards {
       throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
     boolean mayMeetLongRecords = zones.hasLongRecords(first.zone());
-    int forRules = policy.of(updates);
+    int more = policy.of(updates) + versions.work(first.zone());
     int least = mayMeetLongRecords ? LargeChanges.MOST / 2 : 0;
-    int work = Math.clamp(LargeChanges.work(updates) + forRules, least, LargeChanges.MOST);
+    int work = Math.clamp(LargeChanges.work(updates) + more, least, LargeChanges.MOST);
     PlacesOfKeys places = work > LargeChanges.LITTLE ? working : workingLittle;
     var place = places.take(first, hasRights(first) ? work : 0);
-    return message.length > SHORT || mayMeetLongRecords || forRules > LargeChanges.LITTLE
+    return message.length > SHORT || mayMeetLongRecords || more > LargeChanges.LITTLE
         ? () -> doubts.whenOver(message, place::close)
         : place;
   }

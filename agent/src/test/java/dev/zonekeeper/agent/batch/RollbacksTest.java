@@ -12,6 +12,7 @@ import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -151,6 +152,43 @@ class RollbacksTest {
     for (int i = 0; i < 100; i++) {
       assertThat(safeguards.refusal(heavy)).isEmpty();
     }
+  }
+
+  @Test
+  void fewer_changes_count_where_versions_have_piled_up() throws Exception {
+    ClientUpdate light = pastVersions();
+
+    send(light, Rcode.REFUSED, LONG);
+
+    assertThat(isHeld(light)).isTrue();
+  }
+
+  /** Else a key could give one to each thread of named, and many to one. */
+  @Test
+  void one_that_passes_many_versions_keeps_the_others_of_its_key_waiting() throws Exception {
+    List<ClientUpdate> light = List.of(pastVersions());
+    byte[] message = light.getFirst().message();
+    var next = new FutureTask<>(() -> safeguards.placeAtNamed(light, message));
+
+    try (var _ = safeguards.placeAtNamed(light, message)) {
+      Thread waiting = Thread.startVirtualThread(next);
+      await().until(() -> next.isDone() || waiting.getState() == Thread.State.TIMED_WAITING);
+      assertThat(next).isNotDone();
+    }
+
+    next.get().close();
+  }
+
+  /** One of less than 1,000 changes that was let through, and passes 10,000 or more for each. */
+  private ClientUpdate pastVersions() throws Exception {
+    zone.keepsVersions(true);
+    for (int i = 0; i < 6; i++) {
+      ClientUpdate piling = Updates.read(Updates.addingAndDeleting("x", 1_000));
+      assertThat(safeguards.refusal(piling)).isEmpty();
+    }
+    ClientUpdate light = Updates.read(Updates.addingAndDeleting("x", 390));
+    assertThat(safeguards.refusal(light)).isEmpty();
+    return light;
   }
 
   private void send(ClientUpdate update, int rcode, Duration takes) throws Exception {
