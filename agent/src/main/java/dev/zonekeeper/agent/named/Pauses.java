@@ -3,7 +3,9 @@ package dev.zonekeeper.agent.named;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
@@ -11,10 +13,14 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * reconfig}, apart from the {@linkplain Reloads loading of a zone anew}. The pause would last until
  * the zone is loaded (BIND 9.20), and nothing be answered meanwhile.
  *
- * <p>First come, first served. A turn is closed by the thread that has got it, which may take more.
+ * <p>First come, first served, but commands wait for one zone, not for all that are due: a change
+ * of role may be behind them. A turn is closed by the thread that has got it, which may take more.
  */
 public final class Pauses {
   private final ReadWriteLock lock = new ReentrantReadWriteLock(true);
+
+  /** Zones wait here, so that one at most is ahead of a command. */
+  private final Lock next = new ReentrantLock(true);
 
   Pauses() {}
 
@@ -38,7 +44,16 @@ public final class Pauses {
 
   /** Blocks until no other thread gives such commands; none does until this is closed. */
   Standstills.Turn ofNoOther() throws InterruptedException {
-    lock.writeLock().lockInterruptibly();
-    return lock.writeLock()::unlock;
+    next.lockInterruptibly();
+    try {
+      lock.writeLock().lockInterruptibly();
+    } catch (InterruptedException e) {
+      next.unlock();
+      throw e;
+    }
+    return () -> {
+      lock.writeLock().unlock();
+      next.unlock();
+    };
   }
 }

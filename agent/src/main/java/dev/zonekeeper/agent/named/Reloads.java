@@ -46,6 +46,9 @@ public final class Reloads {
    */
   public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     try (var _ = server.pauses().ofNoOther()) {
+      if (!server.takesUpdates(zone, FOR_ANSWERS)) { // this member may have stepped down meanwhile
+        throw new IOException("named takes no updates of zone " + zone);
+      }
       writer.writeAnd(
           zone,
           LONGEST,
