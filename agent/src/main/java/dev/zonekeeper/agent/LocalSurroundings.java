@@ -15,6 +15,7 @@ public final class LocalSurroundings implements Surroundings {
 
   private final ClusterWatch cluster;
   private final FileLeaseStore lease;
+  private final FormerPrimaries former;
 
   /**
    * Opens them.
@@ -24,6 +25,7 @@ public final class LocalSurroundings implements Surroundings {
   public LocalSurroundings(AgentFile file) throws IOException, ConfigException {
     this.cluster = new ClusterWatch(file.cluster(), CLUSTER_LOOK);
     this.lease = new FileLeaseStore(file.lease());
+    this.former = new FormerPrimaries(file.cluster());
   }
 
   @Override
@@ -39,6 +41,11 @@ public final class LocalSurroundings implements Surroundings {
   @Override
   public Duration forgetsWithin() {
     return Duration.ZERO; // clients know each member's address themselves
+  }
+
+  @Override
+  public boolean haveFormerPrimaries() throws IOException {
+    return former.exist(cluster.current());
   }
 
   @Override

@@ -238,6 +238,11 @@ final class MemberParts implements AutoCloseable {
     surroundings.show(now);
   }
 
+  /** Whether it has no data, and knows of no lease that there ever was. */
+  boolean isFresh() throws IOException {
+    return home.isFresh() && !surroundings.haveFormerPrimaries();
+  }
+
   MemberHome home() {
     return home;
   }

@@ -77,7 +77,7 @@ final class OwnCondition {
           new Event.LocalState(
               healthy,
               healthy && isWhole && isCurrent && parts.home().markers().isEmpty(),
-              parts.home().isFresh(),
+              parts.isFresh(),
               progress);
       if (!now.equals(reported)) {
         reported = now;

@@ -32,6 +32,11 @@ public interface Surroundings extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether they know of a former primary's data that the cluster file does not lead to. */
+  default boolean haveFormerPrimaries() throws IOException {
+    return false;
+  }
+
   /** Told what is wrong with the file of the cluster's keys, once each time; returns at once. */
   default void badClusterKey(String why) {}
 

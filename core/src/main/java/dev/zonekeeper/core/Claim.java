@@ -7,7 +7,7 @@ import java.util.Set;
  * What a member of the primary set says of itself when the lease is gone.
  *
  * @param id who it is
- * @param fresh it has no data and never had a lease
+ * @param fresh it has no data and knows of no lease that there ever was
  * @param healthy its named answers
  * @param ready healthy, and no zone of it is in the middle of a full transfer
  * @param leading it is the leader of the lease that is gone

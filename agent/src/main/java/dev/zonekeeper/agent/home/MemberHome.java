@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberHome implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberHome.class);
+  private static final String MEMBER_FILE = "member.json";
 
   private final String member;
   private final Path data;
@@ -45,7 +46,7 @@ public final class MemberHome implements AutoCloseable {
       throws IOException {
     this.member = member;
     this.data = data;
-    this.memberFile = data.resolve("member.json");
+    this.memberFile = data.resolve(MEMBER_FILE);
     this.lockChannel = lockChannel;
     this.lock = lock;
     this.random = random;
@@ -82,6 +83,16 @@ public final class MemberHome implements AutoCloseable {
       throw e;
     }
     return home;
+  }
+
+  /** Whether another member's data folder has a copy of a lease, or is too damaged to tell. */
+  public static boolean mayHaveKeptALease(Path data) {
+    Path file = data.resolve(MEMBER_FILE);
+    try {
+      return MemberFile.of(Files.readAllBytes(file)).memory().lease().isPresent();
+    } catch (IOException unreadable) {
+      return Files.exists(file);
+    }
   }
 
   /** Whether there had been a change log, and it was gone when this began. */
