@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The two processes of a member, found through their pid files. A pid counts only while its command
- * line names this member's folder: pids are used again.
+ * line names this member's folder, or it has that open: pids are used again.
  */
 public final class MemberProcess {
   /** How long a member may take to end in order. */
@@ -139,8 +139,27 @@ public final class MemberProcess {
   private OptionalLong running(Path pidFile) throws IOException {
     String root = member.root().toString();
     return noted(pidFile).stream()
-        .filter(pid -> commandLine(pid).filter(line -> line.contains(root)).isPresent())
+        .filter(
+            pid -> commandLine(pid).filter(line -> line.contains(root) || hasData(pid)).isPresent())
         .findAny();
+  }
+
+  /** An agent that was started by hand may name its folder in any way; it keeps the lock open. */
+  private boolean hasData(long pid) {
+    try (Stream<Path> open = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+      Path lock = member.data().resolve("lock").toRealPath();
+      return open.anyMatch(link -> leadsTo(link, lock));
+    } catch (IOException | UncheckedIOException notToBeSeen) {
+      return false;
+    }
+  }
+
+  private static boolean leadsTo(Path link, Path file) {
+    try {
+      return Files.readSymbolicLink(link).equals(file);
+    } catch (IOException closed) {
+      return false;
+    }
   }
 
   private static OptionalLong noted(Path pidFile) throws IOException {

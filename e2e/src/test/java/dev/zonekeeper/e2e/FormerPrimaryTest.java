@@ -8,7 +8,9 @@ import dev.zonekeeper.cluster.lease.FileLeaseStore;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +79,58 @@ final class FormerPrimaryTest {
       cluster.awaitStatus("the other one leads", s -> "primary-1".equals(s.leader()));
       cluster.zonekeeper("member add").expect(0);
       cluster.zonekeeper("member remove", "primary-0").expect(0);
+    }
+  }
+
+  @Test
+  void new_primaries_begin_no_empty_cluster_beside_it_when_the_lease_is_gone() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      ClusterStatus before = cluster.status();
+      UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
+      InetSocketAddress first = before.member("primary-0").dnsAddress();
+      Updates.sendUntilTaken(first, () -> Updates.add(key, "kept.example.com", "192.0.2.1"));
+      cluster.down();
+      Folders.delete(cluster.folder("primary-0").resolve("data"));
+      makeSecondary(cluster);
+      Files.delete(cluster.leaseFile());
+
+      cluster.start("primary-0");
+
+      cluster.awaitStatus(
+          "it leaves the choice to a person",
+          s -> s.member("primary-0").why().contains("--accept-data-loss"));
+      assertThat(cluster.leaseFile()).doesNotExist();
+      cluster.start("primary-1");
+      await("the former one has led, and handed its data over")
+          .atMost(LocalCluster.START)
+          .until(() -> "primary-0".equals(cluster.status().leader()));
+      Updates.sendUntilTaken(first, () -> Updates.add(key, "next.example.com", "192.0.2.2"));
+      assertThat(Answers.at(first, "kept.example.com", "A")).containsExactly("192.0.2.1");
+    }
+  }
+
+  /** Its command line does not name its folder then. */
+  @Test
+  void one_that_was_started_by_hand_in_its_folder_ends_when_it_is_removed() throws Exception {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      cluster.kill("primary-1", What.AGENT, Signal.TERM);
+      cluster.awaitStatus("it has ended", s -> s.member("primary-1").agentPid() == null);
+      Process agent =
+          new ProcessBuilder(Repository.zonekeeper().toString(), "agent", "--config", "agent.json")
+              .directory(cluster.folder("primary-1").toFile())
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      try {
+        cluster.awaitWhole();
+
+        cluster.zonekeeper("member remove", "primary-1").expect(0);
+
+        assertThat(agent.waitFor(LocalCluster.HEALING)).as("its agent has ended").isTrue();
+      } finally {
+        agent.destroy();
+      }
     }
   }
 
