@@ -62,7 +62,7 @@ final class DiskWatch {
 
   private boolean look() throws InterruptedException {
     try {
-      if (Files.getFileStore(data).getUsableSpace() < LEAST_ROOM) {
+      if (data.toFile().getUsableSpace() < LEAST_ROOM) { // a FileStore would read all mounts
         return false;
       }
       // Quotas, and file systems that have room for no more files, show in nothing else.
