@@ -147,7 +147,19 @@ final class Wishes {
     String done = carriedOut; // first: what was refused by then is known
     Map<String, String> why = refused.reasons();
     return new ClusterFileStatus(
-        done, waitsFor, why, why.keySet().stream().filter(served::contains).toList());
+        done,
+        waitsFor,
+        why,
+        why.keySet().stream().filter(served::contains).toList(),
+        staticZones());
+  }
+
+  private List<String> staticZones() {
+    return zones.shown().zones().values().stream()
+        .filter(zone -> zone.stage() == Stage.SERVED && zone.spec().isStatic())
+        .filter(zone -> wish().isFor(zone.spec()))
+        .map(zone -> zone.name().toString(true))
+        .toList();
   }
 
   /** Goes on until interrupted. */

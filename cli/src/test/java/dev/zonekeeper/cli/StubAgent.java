@@ -168,7 +168,9 @@ public final class StubAgent {
         Map.of(),
         Map.of(),
         serials,
-        leads ? new ClusterFileStatus(cluster.digest(), null, Map.of(), List.of()) : null,
+        leads
+            ? new ClusterFileStatus(cluster.digest(), null, Map.of(), List.of(), List.of())
+            : null,
         List.of(),
         0L);
   }

@@ -275,6 +275,11 @@ public record ClusterStatus(
     return carriedOut().map(ClusterFileStatus::servedAllTheSame).orElse(List.of());
   }
 
+  /** Whether the leader says that the zone takes no updates. */
+  boolean isSignedElsewhere(String zone) {
+    return carriedOut().filter(done -> done.signedElsewhere().contains(zone)).isPresent();
+  }
+
   /** Why nobody does what the cluster file asks for, or not yet, in a sentence. */
   public Optional<String> waitsFor() {
     return notUsed

@@ -42,6 +42,13 @@ public final class ZoneReplacement {
     ZoneSerial has = serialOf(before, text);
     FileChange change = FileChange.makingZone(waiting, place);
     change.awaitLeader();
+    StatusReader reader = new StatusReader(place);
+    // Its seed may have been exchanged since it began.
+    if (!reader.read().isSignedElsewhere(text)) {
+      throw OperationFailed.refused(
+          "the leader does not have %s as a zone that is signed elsewhere, whatever its seed is; see: %s"
+              .formatted(text, place.statusCommand()));
+    }
     String id = Ids.next();
     Path checked = Files.createTempFile("zonekeeper-", ".zone");
     ZoneSerial next;
@@ -66,7 +73,6 @@ public final class ZoneReplacement {
         List.of(text),
         seed);
     place.discardSeed(before.seed().orElseThrow());
-    StatusReader reader = new StatusReader(place);
     waiting.until(() -> behind(reader.read(), text, next), SERVED);
     return next;
   }

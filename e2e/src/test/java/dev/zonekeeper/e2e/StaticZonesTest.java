@@ -88,6 +88,25 @@ final class StaticZonesTest {
     assertThat(Answers.at(leader(cluster).dnsAddress(), "first." + zone, "A")).hasSize(1);
   }
 
+  @Test
+  void one_that_takes_updates_is_not_replaced_though_its_seed_is_signed_by_now() throws Exception {
+    Program.assumeInstalled("dnssec-signzone");
+    LocalCluster cluster = EXTENSION.cluster();
+    run("dnssec-keygen -q -a ECDSAP256SHA256 " + zone);
+    cluster.zonekeeper("zone add", zone).expect(0);
+    update(cluster.status(), cluster.leader());
+    run(
+        "named-checkzone -q -D -o %s/seeds/%s+* %s %s"
+            .formatted(cluster.dir(), zone, zone, signed(2, "first")));
+
+    Program.Outcome refused =
+        cluster.zonekeeper("zone replace", zone, "--file", signed(3, "second")).expect(2);
+
+    assertThat(refused.err()).contains("whatever its seed is");
+    assertThat(Answers.at(leader(cluster).dnsAddress(), "new." + zone, "A")).hasSize(1);
+    cluster.zonekeeper("zone remove", zone).expect(0);
+  }
+
   /** BIND takes signatures for due a week before they expire. */
   @Test
   void so_is_one_whose_signatures_expire_in_a_few_days() throws Exception {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param waitsFor why it is not further, or null
  * @param refused what cannot be done, by zone, and why
  * @param servedAllTheSame those of them that are there, and of which only rights are refused
+ * @param signedElsewhere the zones that it asks for and that are there as static ones
  */
 @JsonPropertyOrder(alphabetic = false)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -22,11 +23,13 @@ public record ClusterFileStatus(
     String carriedOut,
     String waitsFor,
     Map<String, String> refused,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> servedAllTheSame) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> servedAllTheSame,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> signedElsewhere) {
   /** Takes copies. */
   public ClusterFileStatus {
     refused = new TreeMap<>(refused);
     servedAllTheSame =
         servedAllTheSame == null ? List.of() : List.copyOf(servedAllTheSame); // an earlier version
+    signedElsewhere = signedElsewhere == null ? List.of() : List.copyOf(signedElsewhere);
   }
 }
