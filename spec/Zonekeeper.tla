@@ -521,6 +521,9 @@ Spec == Init /\ [][Next]_vars
 (* For configurations that would be too large otherwise. *)
 FaultsComeLate == acked # {} \/ (left.deletions = Deletions /\ left.disks = LostDisks)
 
+(* A shorter search for mistakes that need no takeover. Without one it leaves nothing out. *)
+FirstLeaderStays == Mistake # "none" /\ left.deletions = Deletions => lease.holder = 1
+
 -----------------------------------------------------------------------------
 (* What must hold. *)
 
