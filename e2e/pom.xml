@@ -13,7 +13,7 @@
     <!-- They take minutes: ./verify leaves them to its option for Kubernetes. -->
     <excludedGroups>kubernetes,deep</excludedGroups>
     <!-- So many test classes run at a time, each with a cluster: they wait for it more than they work. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On a real API server. The test takes the operator's part. */
 class ManyRecordsTest {
-  private static final int PORTS = 27_300;
+  private static final int PORTS = 26_300;
   private static final Duration SOON = Duration.ofSeconds(30);
 
   private static final ClusterStatus.Member LEADER =
