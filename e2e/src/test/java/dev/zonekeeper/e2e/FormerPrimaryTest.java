@@ -90,6 +90,7 @@ final class FormerPrimaryTest {
       UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
       InetSocketAddress first = before.member("primary-0").dnsAddress();
       Updates.sendUntilTaken(first, () -> Updates.add(key, "kept.example.com", "192.0.2.1"));
+      leaveTheSecondAlone(cluster); // else it may leave the in-sync set as it ends
       cluster.down();
       Folders.delete(cluster.folder("primary-0").resolve("data"));
       makeSecondary(cluster);
