@@ -34,6 +34,9 @@ import org.xbill.DNS.SOARecord;
 public final class Follower {
   private static final Duration LAST_PULL = Duration.ofSeconds(1);
 
+  /** named is told of a change three times in it. */
+  private static final Duration ONE_TRY = Duration.ofSeconds(1);
+
   private final LeaderView leader;
   private final LocalZones named;
   private final Resync resync;
@@ -265,8 +268,8 @@ public final class Follower {
 
   /**
    * This member leads: it confirms nothing until all is forgotten. Blocks until named has all that
-   * it has confirmed, but for zones that are {@link #damaged}. For those that are {@link #refused}
-   * it does not wait.
+   * it has confirmed, but for zones that are {@link #damaged}. Those that are {@link #refused} get
+   * one short try: their files may have been mended since.
    *
    * @param namedAnswers if not, it is not waited for: another member can lead sooner
    * @return whether it came to that in time, or but for the same {@link #damaged} zones as the last
@@ -274,6 +277,8 @@ public final class Follower {
    */
   public boolean lead(Duration atMost, BooleanSupplier namedAnswers) throws InterruptedException {
     zones.values().forEach(FollowedZone::lead);
+    boolean _ =
+        pulled(FollowedZone::isRefused, System.nanoTime() + ONE_TRY.toNanos(), namedAnswers);
     long deadline = System.nanoTime() + atMost.toNanos();
     boolean hasAll = pulled(zone -> !zone.isRefused(), deadline, namedAnswers);
     if (!hasAll && deadline - System.nanoTime() > 0) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class FollowerTest {
   }
 
   @Test
-  void who_is_to_lead_does_not_wait_for_a_zone_that_named_refuses() throws Exception {
+  void who_is_to_lead_does_without_a_zone_that_named_refuses() throws Exception {
     serve("1");
     giveNamedTheChange(10);
 
@@ -116,6 +117,21 @@ class FollowerTest {
 
     assertThat(follower.refused()).containsExactly(ZONE);
     assertThat(follower.damaged()).containsExactly(ZONE);
+  }
+
+  @Test
+  void but_not_if_named_takes_it_by_then() throws Exception {
+    serve("1");
+    giveNamedTheChange(10);
+    BooleanSupplier takesItWhileItIsWaitedFor =
+        () -> {
+          named.serial = OptionalLong.of(SERIAL + 1);
+          return true;
+        };
+
+    assertThat(follower.lead(Duration.ofSeconds(5), takesItWhileItIsWaitedFor)).isTrue();
+
+    assertThat(follower.damaged()).isEmpty();
   }
 
   @Test
