@@ -48,7 +48,8 @@ record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneS
   /** Whether it asks for this very zone, and not for another one of its name. */
   boolean isFor(ZoneSpec zone) {
     ClusterFile.Zone asked = zones.get(zone.zone());
-    return asked != null && asked.id().map(id -> zone.id().startsWith(id + "-")).orElse(true);
+    return asked != null
+        && asked.id().map(id -> (zone.id() + "-").startsWith(id + "-")).orElse(true);
   }
 
   /**

@@ -181,6 +181,20 @@ final class AskedZonesTest {
         .containsOnlyKeys(zones("e"));
   }
 
+  /** As somebody would read it in the names of the zone's files. */
+  @Test
+  void the_whole_id_that_a_zone_has_is_not_another() {
+    Catalog now =
+        FIVE.with(
+            FIVE.zones().values().stream().map(z -> z.with(z.spec().withId("other"))).toList());
+    asked.add(now.specs());
+
+    AskedZones.Verdict verdict = after("abcdE", 2, now);
+
+    assertThat(verdict.gone()).isEmpty();
+    assertThat(verdict.kept()).isEmpty();
+  }
+
   @Test
   void one_that_is_kept_is_not_replaced() {
     after("a", 2, FIVE);
