@@ -1,11 +1,13 @@
 package dev.zonekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.control.ClusterStatus;
 import dev.zonekeeper.control.Loss;
+import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.Scaling;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
@@ -100,6 +102,21 @@ class AdviceTest {
     assertThat(status(holder, inSync, busy).whyNoLeader())
         .isEqualTo("demo-primary-0 holds the lease, but it does not answer");
     assertThat(status(holder, inSync, silent(FIRST)).whyNoLeader()).isEqualTo("nobody leads now");
+  }
+
+  @Test
+  void who_waits_for_a_member_that_is_taken_out_is_told_so() {
+    assertThatThrownBy(() -> status(Set.of(), silent(FIRST)).missingAt("demo-primary-3"))
+        .isInstanceOf(OperationFailed.class)
+        .hasMessage("demo-primary-3 was taken out of the cluster file meanwhile");
+  }
+
+  @Test
+  void a_standby_that_the_file_has_made_a_secondary_is_to_be_restarted() throws OperationFailed {
+    MemberStatus former = having(SECONDARY, MemberStatus.STANDBY, Map.of(), Map.of());
+
+    assertThat(status(Set.of(), former).missingAt(former.name()).orElseThrow())
+        .contains("restart it");
   }
 
   @Test

@@ -160,27 +160,47 @@ public record ClusterStatus(
     return members.stream().filter(m -> m.name().equals(name)).findFirst().orElseThrow();
   }
 
+  /**
+   * The member that a command has begun to do something with.
+   *
+   * @throws OperationFailed not done: somebody has taken it out meanwhile
+   */
+  MemberStatus stillThere(String name) throws OperationFailed {
+    if (file.member(name).isEmpty()) {
+      throw OperationFailed.notDone(name + " was taken out of the cluster file meanwhile");
+    }
+    return member(name);
+  }
+
   /** What is missing until the cluster is whole, in a sentence; empty when nothing is. */
   public Optional<String> missing() {
     for (MemberStatus member : members) {
       if (!member.healthy()) {
-        return missingAt(member.name());
+        return missingAt(member);
       }
     }
     if (leader().isEmpty()) {
       return Optional.of("no leader yet: " + members.getFirst().why());
     }
-    return members.stream().flatMap(member -> missingAt(member.name()).stream()).findFirst();
+    return members.stream().flatMap(member -> missingAt(member).stream()).findFirst();
   }
 
   /** What is missing until one member has all data, in a sentence; empty when nothing is. */
-  public Optional<String> missingAt(String name) {
-    MemberStatus member = member(name);
+  public Optional<String> missingAt(String name) throws OperationFailed {
+    return missingAt(stillThere(name));
+  }
+
+  private Optional<String> missingAt(MemberStatus member) {
+    String name = member.name();
     if (!member.healthy()) {
       return Optional.of(name + " is not healthy: " + member.why());
     }
     if (member.mayLead() && !isInSync(member)) {
-      return Optional.of(name + " is not in sync yet: " + member.why());
+      return Optional.of(
+          file.primaries().stream().anyMatch(one -> one.name().equals(name))
+              ? name + " is not in sync yet: " + member.why()
+              : name
+                  + " runs as a primary; restart it, and it is the secondary that the cluster file asks for");
     }
     Set<String> nowhere = new HashSet<>(refused().keySet());
     leading().ifPresent(leader -> nowhere.addAll(leader.notServed().keySet()));

@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.cluster.config.ZoneMemory;
+import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.dns.net.Heap;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,11 +125,13 @@ public final class MemberStart {
         () -> {
           checkRunning();
           ClusterStatus status = reader.read();
-          return started.keySet().stream()
-              .map(status::member)
-              .filter(member -> !member.answers())
-              .findFirst()
-              .map(member -> member.name() + ": " + member.why());
+          for (String name : started.keySet()) {
+            MemberStatus member = status.stillThere(name);
+            if (!member.answers()) {
+              return Optional.of(name + ": " + member.why());
+            }
+          }
+          return Optional.empty();
         },
         ANSWERS);
   }

@@ -115,7 +115,8 @@ public final class Switchover {
     return wanted;
   }
 
-  private static Optional<String> missing(ClusterStatus status, String target) {
+  private static Optional<String> missing(ClusterStatus status, String target)
+      throws OperationFailed {
     if (status.leader().equals(Optional.of(target))) {
       return Optional.empty();
     }
@@ -124,7 +125,7 @@ public final class Switchover {
             + " does not lead yet: "
             + status.leader().map(l -> l + " leads").orElse("nobody does")
             + "; "
-            + status.member(target).why());
+            + status.stillThere(target).why());
   }
 
   /** When somebody else has taken the lead since, nobody will hand over to the target any more. */
