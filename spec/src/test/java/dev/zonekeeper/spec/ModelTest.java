@@ -75,7 +75,7 @@ class ModelTest {
     TreeSet<String> known = new TreeSet<>();
     for (String module :
         List.of("Zone.tla", "Zonekeeper.tla", "Looks.tla", "Catalog.tla", "Primaries.tla")) {
-      known.addAll(found(Path.of(module), "Mistake [=#] \"([^\"]+)\""));
+      known.addAll(found(Path.of(module), "Mistake [=#] \"(?!none\")([^\"]+)\""));
     }
     TreeSet<String> made = new TreeSet<>();
     for (Tlc mistake : Tlc.configurations("mistakes")) {
