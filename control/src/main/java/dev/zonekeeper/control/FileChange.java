@@ -14,26 +14,37 @@ final class FileChange {
   private static final Duration TAKES_CHANGES = Duration.ofSeconds(5);
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
+  private enum Kind {
+    ADDS_ZONE,
+    REPLACES_ZONE,
+    OTHER
+  }
+
   private final Waiting waiting;
   private final Place place;
-  private final boolean makesZone;
+  private final Kind kind;
 
   /** Then a cluster that is down has ended in the middle of the change, and not done it. */
   private boolean hadLeader;
 
   FileChange(Waiting waiting, Place place) {
-    this(waiting, place, false);
+    this(waiting, place, Kind.OTHER);
   }
 
-  private FileChange(Waiting waiting, Place place, boolean makesZone) {
+  private FileChange(Waiting waiting, Place place, Kind kind) {
     this.waiting = waiting;
     this.place = place;
-    this.makesZone = makesZone;
+    this.kind = kind;
   }
 
   /** One that makes a zone. That is not taken back once clients can use it, whatever is refused. */
-  static FileChange makingZone(Waiting waiting, Place place) {
-    return new FileChange(waiting, place, true);
+  static FileChange addingZone(Waiting waiting, Place place) {
+    return new FileChange(waiting, place, Kind.ADDS_ZONE);
+  }
+
+  /** The same in the place of another, where neither takes updates. */
+  static FileChange replacingZone(Waiting waiting, Place place) {
+    return new FileChange(waiting, place, Kind.REPLACES_ZONE);
   }
 
   /**
@@ -72,7 +83,7 @@ final class FileChange {
   void make(ClusterFile.Edit edit, ClusterFile.Edit undo, Collection<String> zones, Path kept)
       throws IOException, OperationFailed {
     try {
-      make(edit, undo, zones);
+      makeOrTakeBack(edit, undo, zones, kept);
     } catch (IOException | OperationFailed failed) {
       if (!(failed instanceof OperationFailed late && late.outcome() == Outcome.NOT_DONE)) {
         place.discard(kept);
@@ -81,7 +92,8 @@ final class FileChange {
     }
   }
 
-  private void make(ClusterFile.Edit edit, ClusterFile.Edit undo, Collection<String> zones)
+  private void makeOrTakeBack(
+      ClusterFile.Edit edit, ClusterFile.Edit undo, Collection<String> zones, Path kept)
       throws IOException, OperationFailed {
     ClusterStatus before = new StatusReader(place).read();
     if (!before.isDown()) {
@@ -95,15 +107,49 @@ final class FileChange {
         continue;
       }
       boolean isServed = done.servedAllTheSame().contains(zone);
-      if (isServed && makesZone) {
+      if (isServed && kind != Kind.OTHER) {
         throw OperationFailed.notDone("zone %s is served, and stays; but %s".formatted(zone, why));
       }
       boolean isOfAnotherKey = isServed && why.equals(before.refused().get(zone));
       if (!isOfAnotherKey) {
+        if (kind == Kind.ADDS_ZONE) {
+          ensureNeverMade(zone, kept, why);
+        }
         takeBack(undo);
         throw OperationFailed.refused("zone " + zone + ": " + why);
       }
     }
+  }
+
+  /**
+   * A refusal is one leader's. The next may have made the zone since, and to take it out of the
+   * file would remove it, with its updates. So its seed goes first: without one nobody makes it.
+   */
+  private void ensureNeverMade(String zone, Path seed, String why) throws OperationFailed {
+    ClusterStatus done;
+    try {
+      takeBack(cluster ->
+          cluster.withZones(cluster.zones().stream().map(one -> without(seed, one)).toList()));
+      done = awaitDone();
+    } catch (OperationFailed _) {
+      throw OperationFailed.notDone(
+          "zone %s: %s. The cluster file still names it; see: %s"
+              .formatted(zone, why, place.statusCommand()));
+    }
+    boolean isAskedFor =
+        done.file().zones().stream().anyMatch(one -> one.name().toString(true).equals(zone));
+    if (isAskedFor
+        && (!done.refused().containsKey(zone) || done.servedAllTheSame().contains(zone))) {
+      throw OperationFailed.notDone(
+          "zone %s is served, and stays; but a leader before had refused it: %s"
+              .formatted(zone, why));
+    }
+  }
+
+  private static ClusterFile.Zone without(Path seed, ClusterFile.Zone zone) {
+    return zone.seed().equals(Optional.of(seed))
+        ? new ClusterFile.Zone(zone.id(), zone.name(), Optional.empty(), zone.notifyTargets())
+        : zone;
   }
 
   private void takeBack(ClusterFile.Edit undo) throws OperationFailed {

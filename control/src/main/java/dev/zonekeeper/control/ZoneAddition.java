@@ -58,7 +58,7 @@ public final class ZoneAddition {
     Optional<ClusterFile.Key> writer = writer(place.cluster(), key);
     String id = Ids.next();
     Seed seed = seed(zone, id, file);
-    FileChange.makingZone(waiting, place)
+    FileChange.addingZone(waiting, place)
         .make(
             cluster -> {
               checkNewInFile(cluster, zone);

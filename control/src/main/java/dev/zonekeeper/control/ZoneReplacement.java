@@ -40,7 +40,7 @@ public final class ZoneReplacement {
             .zone(zone)
             .orElseThrow(() -> OperationFailed.refused("no zone " + text + " to replace"));
     ZoneSerial has = serialOf(before, text);
-    FileChange change = FileChange.makingZone(waiting, place);
+    FileChange change = FileChange.replacingZone(waiting, place);
     change.awaitLeader();
     StatusReader reader = new StatusReader(place);
     // Its seed may have been exchanged since it began.

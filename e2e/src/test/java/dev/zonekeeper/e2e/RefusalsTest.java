@@ -1,17 +1,29 @@
 package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.control.ClusterFolder;
+import dev.zonekeeper.control.Place;
+import dev.zonekeeper.control.Progress;
+import dev.zonekeeper.control.ZoneAddition;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.xbill.DNS.Name;
 
 /** Zones that cannot be made, while the lead moves. */
 final class RefusalsTest {
@@ -60,6 +72,60 @@ final class RefusalsTest {
           .atMost(LocalCluster.START)
           .until(() -> !cluster.logs().mentions(next, "and others would wait").isEmpty());
     }
+  }
+
+  @Test
+  void a_command_does_not_take_back_what_the_next_leader_has_made_meanwhile() throws IOException {
+    try (LocalCluster cluster = LocalCluster.up("--primaries", "2", "--secondaries", "0")) {
+      ClusterFolder folder = new ClusterFolder(cluster.dir());
+      Name zone = Names.absolute("late.example");
+      Path bad = Files.writeString(cluster.dir().resolve("bad.zone"), SEED + "a_b A 192.0.2.1\n");
+      UpdateKey key = UpdateKey.read(Path.of(cluster.status().keyFile()));
+      InetSocketAddress at = cluster.status().member("primary-0").dnsAddress();
+      Place slow =
+          beforeSecondEdit(
+              folder,
+              () -> {
+                Files.writeString(
+                    folder.cluster().zone(zone).orElseThrow().seed().orElseThrow(), SEED);
+                cluster.zonekeeper("switchover").expect(0);
+                await()
+                    .atMost(LocalCluster.HEALING)
+                    .until(() ->
+                        Updates.sendOverTcp(
+                                at,
+                                Updates.add(key, "late.example", "kept.late.example", "192.0.2.1"))
+                            .equals("NOERROR"));
+              });
+      var addition = new ZoneAddition(slow, new Silent(), InstantSource.system());
+
+      assertThatThrownBy(() -> addition.add(zone, Optional.of(bad), List.of(), Optional.empty()))
+          .hasMessageContaining("is served, and stays");
+
+      assertThat(Answers.at(at, "kept.late.example", "A")).containsExactly("192.0.2.1");
+    }
+  }
+
+  private record Silent() implements Progress {
+    @Override
+    public void say(String sentence) {}
+
+    @Override
+    public void waitsFor(String missing) {}
+  }
+
+  private static Place beforeSecondEdit(Place place, Executable meanwhile) {
+    AtomicInteger edits = new AtomicInteger();
+    return (Place)
+        Proxy.newProxyInstance(
+            Place.class.getClassLoader(),
+            new Class<?>[] {Place.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("edit") && edits.incrementAndGet() == 2) {
+                meanwhile.execute();
+              }
+              return method.invoke(place, arguments);
+            });
   }
 
   @Test
