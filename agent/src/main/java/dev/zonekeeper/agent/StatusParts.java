@@ -84,7 +84,8 @@ final class StatusParts {
     Map<String, List<String>> members = new TreeMap<>();
     lacking.forEach((zone, lack) ->
         members.put(
-            zone.toString(true), lack.lastHeldBy().stream().map(MemberId::name).sorted().toList()));
+            zone.toString(true),
+            lack.lastHeldBy().stream().map(MemberId::toString).sorted().toList()));
     return members;
   }
 }

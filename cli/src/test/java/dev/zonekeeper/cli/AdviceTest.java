@@ -51,6 +51,15 @@ class AdviceTest {
       String role,
       Map<String, Long> serials,
       Map<String, String> notServed) {
+    return having(member, role, serials, notServed, Map.of());
+  }
+
+  private static MemberStatus having(
+      ClusterFile.Member member,
+      String role,
+      Map<String, Long> serials,
+      Map<String, String> notServed,
+      Map<String, List<String>> lastHeldBy) {
     return new MemberStatus(
         member,
         role,
@@ -65,7 +74,7 @@ class AdviceTest {
         2,
         serials,
         notServed,
-        Map.of(),
+        lastHeldBy,
         Map.of(),
         null,
         List.of(),
@@ -154,6 +163,26 @@ class AdviceTest {
         .singleElement()
         .asString()
         .endsWith("once that serves it");
+  }
+
+  @Test
+  void another_incarnation_of_who_held_a_zone_last_is_not_counted_on() {
+    List<String> holders = List.of("demo-primary-1/before", "demo-primary-2/this-disk");
+    ClusterStatus status =
+        status(
+            Optional.of(FIRST.name()),
+            Set.of(),
+            having(
+                FIRST,
+                MemberStatus.LEADER,
+                Map.of(),
+                Map.of("a.test", "why"),
+                Map.of("a.test", holders)),
+            having(SECOND, Map.of("a.test", 1L)),
+            having(THIRD, Map.of()));
+
+    assertThat(status.damaged().getFirst()).contains("demo-primary-1 had its last state");
+    assertThat(status.zoneLastHeldBy(THIRD.name())).contains("a.test");
   }
 
   @Test

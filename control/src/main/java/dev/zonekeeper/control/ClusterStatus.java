@@ -246,11 +246,10 @@ public record ClusterStatus(
   public Optional<String> zoneLastHeldBy(String name) {
     return members.stream()
         .flatMap(member -> member.lastHeldBy().entrySet().stream())
-        .filter(zone -> zone.getValue().contains(name))
+        .filter(zone -> isNamedIn(zone.getValue(), name))
         .filter(zone ->
             members.stream()
-                .filter(
-                    other -> !other.name().equals(name) && zone.getValue().contains(other.name()))
+                .filter(other -> !other.name().equals(name) && isStillOneOf(zone.getValue(), other))
                 .noneMatch(other -> other.serials().containsKey(zone.getKey())))
         .map(Map.Entry::getKey)
         .findFirst();
@@ -265,8 +264,8 @@ public record ClusterStatus(
     List<String> holders = member.lastHeldBy().getOrDefault(zone, List.of());
     List<MemberStatus> others =
         members.stream()
-            .filter(other -> !other.equals(member) && other.mayLead())
-            .filter(other -> holders.isEmpty() || holders.contains(other.name()))
+            .filter(other -> !other.equals(member))
+            .filter(other -> holders.isEmpty() ? other.mayLead() : isNamedIn(holders, other.name()))
             .toList();
     Optional<MemberStatus> away = others.stream().filter(other -> !other.answers()).findFirst();
     if (away.isPresent()) {
@@ -274,11 +273,29 @@ public record ClusterStatus(
     }
     return others.stream()
         .filter(other -> other.serials().containsKey(zone))
+        .filter(other -> holders.isEmpty() || isStillOneOf(holders, other))
         .reduce((one, other) -> serialOf(zone, other).isAfter(serialOf(zone, one)) ? other : one)
         .map(
             other -> other.name() + " can: give it the lead (switchover --to " + other.name() + ")")
+        .or(() ->
+            others.stream()
+                .filter(other -> other.serials().containsKey(zone))
+                .findFirst()
+                .map(other ->
+                    other.name()
+                        + " had its last state, and has a copy, but is another incarnation now: check that copy, and add the zone from it (docs/operations/bad-configuration.md)"))
         .orElse(
             "Nobody who may have its last state can: mend its files and restart that member, or take the zone out, and add it from a good copy (zone remove, zone add --file)");
+  }
+
+  private static boolean isNamedIn(List<String> holders, String name) {
+    return holders.stream().anyMatch(holder -> (holder + "/").startsWith(name + "/"));
+  }
+
+  /** An earlier version tells only their names. */
+  private static boolean isStillOneOf(List<String> holders, MemberStatus member) {
+    return holders.contains(member.name() + "/" + member.incarnation())
+        || holders.contains(member.name());
   }
 
   private static ZoneSerial serialOf(String zone, MemberStatus member) {

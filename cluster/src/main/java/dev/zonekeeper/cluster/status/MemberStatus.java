@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param serials what its named serves, by zone
  * @param notServed what its named cannot load, by zone, and why
  * @param lastHeldBy on the leader: of the zones that it leads without, the members that may have
- *     the last state
+ *     the last state, as {@code name/incarnation}
  * @param committed on the leader: the last committed serial, by zone
  * @param clusterFile on the leader: how far it is with what the cluster file asks for; else null
  * @param heldBack whom it has held back at a limit in the last minute
