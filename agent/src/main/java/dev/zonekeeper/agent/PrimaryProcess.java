@@ -196,7 +196,8 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                     parts.settings().data().resolve("changes"),
                     parts.settings().data().resolve("journals"))),
             zone -> hands.get().filter(PrimaryMember::startsAnew).isPresent());
-    LoopbackUdp updates = new LoopbackUdp(parts.server().address(), UPDATE_SOCKETS, toNamed());
+    LoopbackUdp updates =
+        new LoopbackUdp(parts.server().address(), UPDATE_SOCKETS, toNamed(DnsPool.Limits.UPDATES));
     parts.server().onExit(reason -> updates.hangUp(reason.sentence()));
     this.member = new PrimaryMember(parts, election, lease, desk, follow, named, updates);
     hands.set(member);
@@ -206,7 +207,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     ClientKeys clientKeys = parts.clientKeys();
     this.replies = new Replies(clientKeys::ring);
     this.growth = Growth.of(parts.server(), parts.files(), parts.settings().data(), named::zones);
-    this.forQueries = toNamed();
+    this.forQueries = toNamed(DnsPool.Limits.NAMED);
     this.deletedNames = deletedNames();
     this.gateway =
         new Gateway(
@@ -215,7 +216,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             parts.peers(),
             new Batches(
                 deletedNames.counting(parts.server().unanswered().counting(updates)),
-                toNamed(),
+                toNamed(DnsPool.Limits.NAMED),
                 parts.local(),
                 desk,
                 new Rewrites(
@@ -313,8 +314,8 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         () -> election.standing().isNeededInSync());
   }
 
-  private DnsPool toNamed() {
-    return new DnsPool(parts.server().address(), DnsPool.Limits.NAMED, Optional.empty());
+  private DnsPool toNamed(DnsPool.Limits limits) {
+    return new DnsPool(parts.server().address(), limits, Optional.empty());
   }
 
   private void startThreads() {

@@ -58,6 +58,13 @@ public final class DnsPool implements Exchanger, AutoCloseable {
     public static final Limits NAMED =
         new Limits(8, 20, Duration.ofSeconds(1), Duration.ofSeconds(20));
 
+    /**
+     * For updates to it. BIND 9.18 reads nothing behind an update on a connection until it has
+     * answered that, so each has one to itself; also each that was given up, and is still there.
+     */
+    public static final Limits UPDATES =
+        new Limits(320, 1, Duration.ofSeconds(1), Duration.ofSeconds(20));
+
     /** For the peer port of another member. */
     public static final Limits PEER =
         new Limits(8, 2000, Duration.ofSeconds(1), Duration.ofSeconds(20));

@@ -133,6 +133,31 @@ class DnsPoolTest {
   }
 
   @Test
+  void noUpdateGoesBehindAnotherOnItsConnection() throws Exception {
+    ConcurrentLinkedQueue<ClientAddress> from = new ConcurrentLinkedQueue<>();
+    CountDownLatch all = new CountDownLatch(64);
+    DnsServer server =
+        server((message, exchange) -> {
+          from.add(exchange.client());
+          all.countDown();
+          all.await();
+          exchange.answer(answer(message));
+        });
+    DnsPool pool = pool(server.address(), DnsPool.Limits.UPDATES, Optional.empty());
+
+    List<Future<byte[]>> answers = new ArrayList<>();
+    for (int id = 0; id < 64; id++) {
+      byte[] message = query(id);
+      answers.add(threads.submit(() -> pool.exchange(message, LONG)));
+    }
+
+    for (int id = 0; id < 64; id++) {
+      assertThat(answers.get(id).get()).isEqualTo(answer(query(id)));
+    }
+    assertThat(from).doesNotHaveDuplicates();
+  }
+
+  @Test
   void aMessageWaitsForRoomWhenAllConnectionsAreFull() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     DnsServer server =
