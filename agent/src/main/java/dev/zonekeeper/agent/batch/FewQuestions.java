@@ -125,6 +125,16 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
+  public boolean isBeingRead(Name zone) {
+    return zones.isBeingRead(zone);
+  }
+
+  @Override
+  public void awaitQueries(Name zone) throws InterruptedException {
+    zones.awaitQueries(zone);
+  }
+
+  @Override
   public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     zones.loadAnew(zone, then);
   }

@@ -7,6 +7,7 @@ import dev.zonekeeper.dns.NameKey;
 import dev.zonekeeper.dns.NameMap;
 import dev.zonekeeper.dns.UpdateExtent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,9 @@ final class KeptVersions {
 
   /** One change in so many is drawn, and counts for as many. */
   static final int ONE_IN = 2_000;
+
+  /** In less time named makes too few versions to matter. */
+  static final Duration LONG = Duration.ofMillis(20);
 
   /** So many times as long as it took a zone is not loaded anew again: it stands still for that. */
   private static final int REST = 3;
@@ -105,6 +109,10 @@ final class KeptVersions {
   private final Executor background;
   private final LongSupplier nanoTime;
   private final Map<Name, Pile> piles = new ConcurrentHashMap<>();
+
+  /** By zone: at which names the changes of those that were admitted last are counted. */
+  private final Map<Name, Predicate<Name>> counted = new ConcurrentHashMap<>();
+
   private final Set<Name> lastWasTakenBack = ConcurrentHashMap.newKeySet();
   private final Set<Name> loading = ConcurrentHashMap.newKeySet();
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
@@ -117,38 +125,76 @@ final class KeptVersions {
   }
 
   /**
-   * Whether updates may go to named as one. If so they are counted; one that may not even go alone
-   * has its zone loaded anew, in the background.
+   * Whether updates may go to named as one. If so they are counted. It may wait for the zone's
+   * queries; one that may not even go alone after those has its zone loaded anew, in the
+   * background.
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param arrived when they came, by {@link System#nanoTime}
    */
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
+    counted.remove(zone);
+    if (zones.isBeingRead(zone)) {
+      if (fit(updates, _ -> true, arrived)) {
+        return true;
+      }
+      zones.awaitQueries(zone); // later ones have the present version, and keep no other
+    }
     Optional<Predicate<Name>> kept =
         lastWasTakenBack.contains(zone) ? Optional.of(_ -> true) : zones.withVersions(zone);
     if (kept.isEmpty()) {
       piles.remove(zone);
       return true;
     }
-    int ofAName = looks.mostOfAName(zone);
-    List<Changes> all = updates.stream().map(one -> Changes.of(one, kept.get(), ofAName)).toList();
-    Pile pile = piles.get(zone);
-    if (pile == null || !passTooMany(all, pile) || isLessThanFeared(all, pile, arrived)) {
-      if (pile != null) {
-        pile.passed = passed(all, pile);
-      }
-      Writer writer = Writer.of(updates.getFirst());
-      count(writer, all);
-      if (kept.get().test(zone)) {
-        add(writer, zone, 2 + lot()); // its SOA record
-      }
+    if (fit(updates, kept.get(), arrived)) {
       return true;
     }
     if (updates.size() == 1) {
       loadAnew(zone);
     }
     return false;
+  }
+
+  /** Whether they pass few enough of the versions of these names; if so they are counted. */
+  private boolean fit(List<ClientUpdate> updates, Predicate<Name> kept, long arrived)
+      throws IOException, InterruptedException {
+    Writer writer = Writer.of(updates.getFirst());
+    Name zone = writer.zone();
+    int ofAName = looks.mostOfAName(zone);
+    List<Changes> all = updates.stream().map(one -> Changes.of(one, kept, ofAName)).toList();
+    Pile pile = piles.get(zone);
+    if (pile != null) {
+      if (passTooMany(all, pile) && !isLessThanFeared(all, pile, arrived)) {
+        return false;
+      }
+      pile.passed = passed(all, pile);
+    }
+    count(writer, all);
+    counted.put(zone, kept);
+    if (kept.test(zone)) {
+      add(writer, zone, 2 + lot()); // its SOA record
+    }
+    return true;
+  }
+
+  /**
+   * named is through with those that were admitted last. A query or transfer that has begun
+   * meanwhile keeps their versions, and no look can tell any more how many they are.
+   *
+   * @param took for how long named had them
+   */
+  void areOver(List<ClientUpdate> updates, Duration took) {
+    Writer writer = Writer.of(updates.getFirst());
+    Name zone = writer.zone();
+    Predicate<Name> others = counted.getOrDefault(zone, _ -> false).negate();
+    counted.remove(zone);
+    if (took.compareTo(LONG) >= 0 && zones.isBeingRead(zone)) {
+      for (ClientUpdate update : updates) {
+        only(others, UpdateExtent.mostOfEach(update.message()))
+            .forEach((name, most) -> add(writer, name, most));
+      }
+    }
   }
 
   /** As how many records it counts to pass the versions for those that were admitted last. */
@@ -179,7 +225,7 @@ final class KeptVersions {
    */
   long passedBy(Name zone, byte[] update) throws IOException, InterruptedException {
     Optional<Predicate<Name>> kept = zones.withVersions(zone);
-    boolean mayAllBeKept = lastWasTakenBack.contains(zone);
+    boolean mayAllBeKept = lastWasTakenBack.contains(zone) || zones.isBeingRead(zone);
     if (kept.isEmpty() && !mayAllBeKept) {
       return 0;
     }

@@ -37,8 +37,19 @@ public interface NamedZones {
     return false;
   }
 
-  /** The names of the zone of which named may keep all versions now; empty if there is none. */
+  /**
+   * The names of the zone of which named may keep all versions, also after the queries that it has
+   * now; empty if there is none.
+   */
   Optional<Predicate<Name>> withVersions(Name zone) throws IOException, InterruptedException;
+
+  /**
+   * Whether named has a client's query or transfer of the zone now. It keeps all versions for that.
+   */
+  boolean isBeingRead(Name zone);
+
+  /** Blocks until those queries are over, for as long as a query may take at most. */
+  void awaitQueries(Name zone) throws InterruptedException;
 
   /**
    * Blocks until named has loaded the zone anew, without those versions.

@@ -237,6 +237,8 @@ final class Safeguards {
       versions.mayBeTakenBack(zone);
       doubts.whenOver(message, () -> rollbacks.mayBeTakenBack(updates, begun));
       throw e;
+    } finally {
+      versions.areOver(updates, Duration.ofNanos(nanoTime.getAsLong() - begun));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Section;
@@ -32,6 +33,7 @@ final class QueryLanes {
   private record Kind(Name zone, boolean isForSoa) {}
 
   private final Exchanger named;
+  private final References references;
   private final ServedZones zones;
   private final Commits commits;
   private final Duration timeout;
@@ -50,11 +52,13 @@ final class QueryLanes {
 
   QueryLanes(
       Exchanger named,
+      References references,
       ServedZones zones,
       Commits commits,
       GatewaySettings settings,
       LongSupplier nanoTime) {
     this.named = named;
+    this.references = references;
     this.zones = zones;
     this.commits = commits;
     this.timeout = settings.namedTimeout();
@@ -95,10 +99,11 @@ final class QueryLanes {
     Optional<byte[]> answer = Optional.empty();
     try {
       // named has a zone before it is judged, and for a moment after it is refused for its costs.
-      for (Name asked : zones.askedBy(query)) {
-        commits.failUnlessServed(asked);
+      Set<Name> asked = zones.askedBy(query);
+      for (Name one : asked) {
+        commits.failUnlessServed(one);
       }
-      answer = Optional.of(named.exchange(message, timeout));
+      answer = Optional.of(references.asking(asked, named).exchange(message, timeout));
       // One that is truncated may be empty, after all the work.
       if (answer.get().length > LONG || Replies.isTruncated(answer.get())) {
         slow.remember(kind, SlowAnswers.LATELY);

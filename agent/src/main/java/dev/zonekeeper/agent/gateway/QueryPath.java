@@ -66,7 +66,6 @@ final class QueryPath {
   private final LeaderRoute route;
   private final Commits commits;
   private final ServedZones zones;
-  private final References references;
   private final GatewaySettings settings;
   private final GatewayCounters counters;
   private final QueryLanes lanes;
@@ -105,14 +104,13 @@ final class QueryPath {
     this.route = route;
     this.commits = commits;
     this.zones = zones;
-    this.references = references;
     this.settings = settings;
     this.counters = counters;
     int most = settings.queriesInFlight();
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
-    this.lanes = new QueryLanes(named, zones, commits, settings, nanoTime);
+    this.lanes = new QueryLanes(named, references, zones, commits, settings, nanoTime);
     this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.forwarded = new Shares<>(most, waiting, waiting, bytes);
@@ -164,10 +162,8 @@ final class QueryPath {
     } catch (Admission.QueueFullException e) {
       return Answer.notTaken(e.getMessage());
     } catch (OutcomeUnknownException e) {
-      zones.askedBy(query).forEach(references::mayYetRefer);
       return unanswered(query, e);
     }
-    zones.askedBy(query).forEach(zone -> references.answered(zone, answer));
     int taken = answer.length > FEW_OCTETS ? answer.length : 0;
     if (!octets.tryAcquire(taken)) {
       return Answer.notTaken("too many long answers wait for a commit");

@@ -198,6 +198,16 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
+  public boolean isBeingRead(Name zone) {
+    return references.isBeingRead(zone);
+  }
+
+  @Override
+  public void awaitQueries(Name zone) throws InterruptedException {
+    references.awaitQueries(zone);
+  }
+
+  @Override
   public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     new Reloads(server, files).loadAnew(zone, then);
   }

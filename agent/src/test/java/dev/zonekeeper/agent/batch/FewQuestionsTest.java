@@ -234,6 +234,14 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
+  public boolean isBeingRead(Name zone) {
+    return false;
+  }
+
+  @Override
+  public void awaitQueries(Name zone) {}
+
+  @Override
   public void loadAnew(Name zone, Runnable then) {}
 
   @Override

@@ -77,6 +77,43 @@ class KeptVersionsTest {
   }
 
   @Test
+  void those_that_queries_keep_are_waited_out_and_no_zone_is_loaded_for_them() throws Exception {
+    zone.keepsVersions(false);
+    zone.isQueried(true);
+    assertThat(admitted(heavy, 6)).isEqualTo(6);
+    assertThat(zone.waitsForQueries()).isZero();
+    assertThat(versions.passedBy(NamedFixture.ZONE, heavy.message())).isPositive();
+
+    assertThat(admitted(heavy, 7)).isEqualTo(7);
+
+    assertThat(zone.waitsForQueries()).isOne();
+  }
+
+  @Test
+  void but_not_those_that_something_else_keeps_too() throws Exception {
+    zone.isQueried(true);
+
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+  }
+
+  @Test
+  void a_long_update_counts_once_also_if_the_zone_is_read_only_since_it_began() throws Exception {
+    zone.keepsVersions(false);
+    admits(heavy);
+    zone.isQueried(true);
+    versions.areOver(List.of(heavy), KeptVersions.LONG.minusNanos(1));
+    assertThat(versions.at(NamedFixture.ZONE, Updates.name("x"))).isZero();
+
+    versions.areOver(List.of(heavy), KeptVersions.LONG);
+    long first = versions.at(NamedFixture.ZONE, Updates.name("x"));
+    admits(heavy);
+    versions.areOver(List.of(heavy), KeptVersions.LONG);
+
+    assertThat(first).isGreaterThanOrEqualTo(2_000);
+    assertThat(versions.at(NamedFixture.ZONE, Updates.name("x"))).isEqualTo(first + 2_000);
+  }
+
+  @Test
   void meanwhile_other_names_and_small_changes_go_on() throws Exception {
     admitted(heavy, 100);
 

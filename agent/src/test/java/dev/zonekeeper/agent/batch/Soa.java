@@ -29,6 +29,8 @@ final class Soa implements NamedZones {
   private boolean hasLongRecords;
   private Optional<Predicate<Name>> withVersions = Optional.empty();
   private volatile Optional<Runnable> onLoad = Optional.empty();
+  private boolean isQueried;
+  private int waitsForQueries;
   private int transfers;
   private int questions;
   private long octets;
@@ -113,6 +115,25 @@ final class Soa implements NamedZones {
   @Override
   public Optional<Predicate<Name>> withVersions(Name zone) {
     return withVersions;
+  }
+
+  @Override
+  public boolean isBeingRead(Name zone) {
+    return isQueried;
+  }
+
+  @Override
+  public void awaitQueries(Name zone) {
+    waitsForQueries++;
+  }
+
+  /** Whether there is a query at any moment: as one ends, the next has begun. */
+  void isQueried(boolean is) {
+    isQueried = is;
+  }
+
+  int waitsForQueries() {
+    return waitsForQueries;
   }
 
   @Override

@@ -16,6 +16,7 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.dns.net.ServerLimits;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,31 @@ class GatewayQueryTest {
     assertThat(scene.tcp(leader).ask(sent)).isEqualTo(expected);
     assertThat(scene.udp(standby).ask(sent)).isEqualTo(expected);
     assertThat(leader.named.received()).hasSize(3).allMatch(each -> each.length == sent.length);
+  }
+
+  @Test
+  void aQueryRefersToItsZoneUntilNamedHasAnsweredIt() throws Exception {
+    Member leader = scene.leader(patient());
+    Semaphore answers = new Semaphore(0);
+    leader.named.does((message, exchange) -> {
+      answers.acquire();
+      exchange.answer(answer(message));
+    });
+
+    scene.udp(leader).send(query(7, HOST, Type.A).toWire());
+    await().until(() -> leader.references.isBeingRead(ZONE));
+    assertThat(leader.references.isBeingRead(Name.root)).isFalse();
+    Thread waiting =
+        Thread.startVirtualThread(
+            new FutureTask<>(() -> {
+              leader.references.awaitQueries(ZONE);
+              return null;
+            }));
+    await().until(() -> waiting.getState() == Thread.State.WAITING);
+    answers.release();
+
+    waiting.join();
+    assertThat(leader.references.isBeingRead(ZONE)).isFalse();
   }
 
   @Test

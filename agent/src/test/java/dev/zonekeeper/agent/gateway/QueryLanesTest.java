@@ -37,6 +37,7 @@ class QueryLanesTest {
             Arrays.setAll(all, i -> Wire.address("ns" + i));
             return Wire.answer(query, all);
           },
+          new References(now::get),
           new ServedZones(() -> Set.of(ONE, OTHER)),
           commits,
           Scene.patient(),
