@@ -130,8 +130,8 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
-  public void awaitQueries(Name zone) throws InterruptedException {
-    zones.awaitQueries(zone);
+  public boolean awaitReads(Name zone) throws InterruptedException {
+    return zones.awaitReads(zone);
   }
 
   @Override

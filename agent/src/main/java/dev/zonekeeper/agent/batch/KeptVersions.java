@@ -126,8 +126,7 @@ final class KeptVersions {
 
   /**
    * Whether updates may go to named as one. If so they are counted. It may wait for the zone's
-   * queries; one that may not even go alone after those has its zone loaded anew, in the
-   * background.
+   * reads; one that may not even go alone after those has its zone loaded anew, in the background.
    *
    * @param updates of one key and one zone, of which no other is at named
    * @param arrived when they came, by {@link System#nanoTime}
@@ -135,14 +134,14 @@ final class KeptVersions {
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
     counted.remove(zone);
+    boolean areAllKept = lastWasTakenBack.contains(zone);
     if (zones.isBeingRead(zone)) {
       if (fit(updates, _ -> true, arrived)) {
         return true;
       }
-      zones.awaitQueries(zone); // later ones have the present version, and keep no other
+      areAllKept |= !zones.awaitReads(zone); // later ones hold the present version, and no other
     }
-    Optional<Predicate<Name>> kept =
-        lastWasTakenBack.contains(zone) ? Optional.of(_ -> true) : zones.withVersions(zone);
+    Optional<Predicate<Name>> kept = areAllKept ? Optional.of(_ -> true) : zones.withVersions(zone);
     if (kept.isEmpty()) {
       piles.remove(zone);
       return true;

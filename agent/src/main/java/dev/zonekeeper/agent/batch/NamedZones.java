@@ -38,18 +38,18 @@ public interface NamedZones {
   }
 
   /**
-   * The names of the zone of which named may keep all versions, also after the queries that it has
-   * now; empty if there is none.
+   * The names of the zone of which named may keep all versions, also after {@link #awaitReads};
+   * empty if there is none.
    */
   Optional<Predicate<Name>> withVersions(Name zone) throws IOException, InterruptedException;
 
-  /**
-   * Whether named has a client's query or transfer of the zone now. It keeps all versions for that.
-   */
+  /** Whether named has a query or a transfer of the zone now. It keeps all versions for that. */
   boolean isBeingRead(Name zone);
 
-  /** Blocks until those queries are over, for as long as a query may take at most. */
-  void awaitQueries(Name zone) throws InterruptedException;
+  /**
+   * Blocks until these are over, but for transfers of clients; false if one takes more than 5 s.
+   */
+  boolean awaitReads(Name zone) throws InterruptedException;
 
   /**
    * Blocks until named has loaded the zone anew, without those versions.

@@ -8,12 +8,10 @@ import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,8 +20,8 @@ import org.xbill.DNS.Name;
 
 /**
  * Knows to which names something may refer inside {@code named}, which frees no version of their
- * RRsets meanwhile: a client's transfer or query does to all of its zone while it lasts, and a
- * referral to its delegation and its name servers until the zone has changed. Thread-safe.
+ * RRsets meanwhile: a transfer or a query does to all of its zone while it lasts, and a referral to
+ * its delegation and its name servers until the zone has changed. Thread-safe.
  */
 public final class References {
   /** named does not let go at once. It takes some milliseconds as a rule. */
@@ -58,18 +56,14 @@ public final class References {
    */
   private record Glue(BitSet names, Age age) {}
 
-  private record Query(Set<Name> zones, CountDownLatch over) {}
-
   /** Anybody's update may cause one, and each may be a question to named. */
   private final Semaphore looks = new Semaphore(2);
 
   private final LongSupplier nanoTime;
+  private final Reads reads;
   private final Map<Name, Glue> glue = new ConcurrentHashMap<>();
   private final Map<Name, Integer> transfers = new ConcurrentHashMap<>();
   private final Map<Name, Long> brokenOffAt = new ConcurrentHashMap<>();
-
-  /** Those at named now: a handful. */
-  private final Set<Query> queries = ConcurrentHashMap.newKeySet();
 
   /**
    * Makes it.
@@ -78,41 +72,33 @@ public final class References {
    */
   public References(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
+    this.reads = new Reads(nanoTime);
+  }
+
+  /** Those that named will be through with by itself. */
+  public Reads reads() {
+    return reads;
   }
 
   /** The same way to named, for a query that may look into these zones. */
   Exchanger asking(Set<Name> zones, Exchanger named) {
     return (message, timeout) -> {
-      Query query = new Query(zones, new CountDownLatch(1));
-      queries.add(query);
-      try {
-        byte[] answer = named.exchange(message, timeout);
-        zones.forEach(zone -> answered(zone, answer));
-        return answer;
-      } catch (OutcomeUnknownException e) {
-        zones.forEach(this::mayYetRefer);
-        throw e;
-      } finally {
-        queries.remove(query);
-        query.over.countDown();
+      try (var _ = reads.query(zones)) {
+        try {
+          byte[] answer = named.exchange(message, timeout);
+          zones.forEach(zone -> answered(zone, answer));
+          return answer;
+        } catch (OutcomeUnknownException e) {
+          zones.forEach(this::mayYetRefer); // before the read is over
+          throw e;
+        }
       }
     };
   }
 
-  /** Whether named has a client's query or transfer of that zone now. */
+  /** Whether named has a query or a transfer of that zone now. */
   public boolean isBeingRead(Name zone) {
-    return transfers.containsKey(zone) || !queriesOf(zone).isEmpty();
-  }
-
-  /** Blocks until the queries of that zone that named has now are answered or given up. */
-  public void awaitQueries(Name zone) throws InterruptedException {
-    for (Query query : queriesOf(zone)) {
-      query.over.await();
-    }
-  }
-
-  private List<Query> queriesOf(Name zone) {
-    return queries.stream().filter(query -> query.zones.contains(zone)).toList();
+    return transfers.containsKey(zone) || reads.areOf(zone);
   }
 
   /** named has given this answer from that zone. A truncated one may be empty, also over TCP. */
@@ -174,8 +160,8 @@ public final class References {
   }
 
   /**
-   * Those names of a zone, and some more, but for what lasts only as long as a query; empty if
-   * there is none. It takes three such questions to see that glue is gone.
+   * Those names of a zone, and some more, apart from {@link Reads}; empty if there is none. It
+   * takes three such questions to see that glue is gone.
    */
   public Optional<Predicate<Name>> names(Name zone, Serial serial)
       throws IOException, InterruptedException {

@@ -115,7 +115,9 @@ final class TransferPath {
                       serial -> commits.awaitCommitted(query.name(), serial),
                       place.mustEnd());
               if (origin == Origin.MEMBER) {
-                return relay(named, relay);
+                try (var _ = references.reads().transfer(query.name())) {
+                  return relay(named, relay);
+                }
               }
               try (var turn = turns.take(key);
                   var _ = oldVersions.hold(query.name(), key, relay)) {

@@ -203,8 +203,8 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
-  public void awaitQueries(Name zone) throws InterruptedException {
-    references.awaitQueries(zone);
+  public boolean awaitReads(Name zone) throws InterruptedException {
+    return references.reads().await(zone);
   }
 
   @Override
@@ -244,10 +244,10 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     query.addRecord(base, Section.AUTHORITY);
     byte[] bytes = server.key().sign(query.toWire());
     TransferReader reader = TransferReader.ofIxfr(zone, base.getSerial());
-    if (!readIfShort(reader, bytes)) {
+    if (!readIfShort(zone, reader, bytes)) {
       reader = TransferReader.ofIxfr(zone, base.getSerial());
       longReads.acquire();
-      try {
+      try (var _ = references.reads().transfer(zone)) {
         readWholeStream(reader, bytes);
       } finally {
         longReads.release();
@@ -257,10 +257,10 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   /** False if there is more than a batch changes, or named has begun and not got to the end. */
-  private boolean readIfShort(TransferReader reader, byte[] query)
+  private boolean readIfShort(Name zone, TransferReader reader, byte[] query)
       throws IOException, InterruptedException {
     AtomicInteger left = new AtomicInteger(SHORT_READ);
-    try {
+    try (var _ = references.reads().transfer(zone)) {
       pool.exchange(
           query,
           ANSWER_LIMIT,
@@ -397,13 +397,15 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     key().apply(query, null);
     byte[] bytes = query.toWire();
     TransferProgress progress = new TransferProgress(bytes);
-    pool.stream(
-        bytes,
-        silence,
-        part -> {
-          onMessage.accept(part);
-          return goesOn(progress, part);
-        });
+    try (var _ = references.reads().transfer(zone)) {
+      pool.stream(
+          bytes,
+          silence,
+          part -> {
+            onMessage.accept(part);
+            return goesOn(progress, part);
+          });
+    }
     if (!progress.complete()) {
       throw new IOException("named does not transfer all of " + zone);
     }
@@ -456,7 +458,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
       if (question != null
           && (question.getType() == Type.IXFR || question.getType() == Type.AXFR)) {
         TransferProgress progress = new TransferProgress(query);
-        pool.stream(query, TRANSFER_LIMIT, bytes -> passOn(progress, bytes, exchange));
+        try (var _ = references.reads().transfer(question.getName())) {
+          pool.stream(query, TRANSFER_LIMIT, bytes -> passOn(progress, bytes, exchange));
+        }
         answered = progress.complete();
       } else {
         exchange.answer(pool.exchange(query, ANSWER_LIMIT));

@@ -239,7 +239,9 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public void awaitQueries(Name zone) {}
+  public boolean awaitReads(Name zone) {
+    return true;
+  }
 
   @Override
   public void loadAnew(Name zone, Runnable then) {}

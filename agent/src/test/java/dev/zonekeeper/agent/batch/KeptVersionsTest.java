@@ -97,6 +97,14 @@ class KeptVersionsTest {
   }
 
   @Test
+  void nor_those_of_a_read_that_lasts() throws Exception {
+    zone.keepsVersions(false);
+    zone.isReadForLong();
+
+    assertThat(admitted(heavy, 100)).isEqualTo(6);
+  }
+
+  @Test
   void a_long_update_counts_once_also_if_the_zone_is_read_only_since_it_began() throws Exception {
     zone.keepsVersions(false);
     admits(heavy);

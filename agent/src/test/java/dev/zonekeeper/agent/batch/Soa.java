@@ -30,6 +30,7 @@ final class Soa implements NamedZones {
   private Optional<Predicate<Name>> withVersions = Optional.empty();
   private volatile Optional<Runnable> onLoad = Optional.empty();
   private boolean isQueried;
+  private boolean isReadForLong;
   private int waitsForQueries;
   private int transfers;
   private int questions;
@@ -123,13 +124,19 @@ final class Soa implements NamedZones {
   }
 
   @Override
-  public void awaitQueries(Name zone) {
+  public boolean awaitReads(Name zone) {
     waitsForQueries++;
+    return !isReadForLong;
   }
 
   /** Whether there is a query at any moment: as one ends, the next has begun. */
   void isQueried(boolean is) {
     isQueried = is;
+  }
+
+  void isReadForLong() {
+    isQueried = true;
+    isReadForLong = true;
   }
 
   int waitsForQueries() {

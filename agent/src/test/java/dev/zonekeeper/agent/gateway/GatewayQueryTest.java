@@ -16,7 +16,6 @@ import static org.awaitility.Awaitility.await;
 import dev.zonekeeper.dns.net.ServerLimits;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,17 +72,9 @@ class GatewayQueryTest {
     scene.udp(leader).send(query(7, HOST, Type.A).toWire());
     await().until(() -> leader.references.isBeingRead(ZONE));
     assertThat(leader.references.isBeingRead(Name.root)).isFalse();
-    Thread waiting =
-        Thread.startVirtualThread(
-            new FutureTask<>(() -> {
-              leader.references.awaitQueries(ZONE);
-              return null;
-            }));
-    await().until(() -> waiting.getState() == Thread.State.WAITING);
     answers.release();
 
-    waiting.join();
-    assertThat(leader.references.isBeingRead(ZONE)).isFalse();
+    await().until(() -> !leader.references.isBeingRead(ZONE));
   }
 
   @Test

@@ -185,6 +185,16 @@ class GatewayTransferTest {
   }
 
   @Test
+  void theTransferOfAnotherMemberIsAReadOfItsZone() throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does((_, _) -> {});
+
+    scene.follower(leader).send(query(9, ZONE, Type.AXFR).toWire());
+
+    await().until(() -> leader.references.isBeingRead(ZONE));
+  }
+
+  @Test
   void whoAsksForTooManyTransfersIsTurnedAwayAndAnotherKeyFindsAPlace() throws Exception {
     Member leader = scene.leader(patient().withBounds(3, 10));
     leader.named.does(

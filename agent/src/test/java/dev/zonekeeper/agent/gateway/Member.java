@@ -38,7 +38,7 @@ final class Member implements AutoCloseable {
   private final Map<String, DnsPool> others = new ConcurrentHashMap<>();
   private final List<DnsPool> pools = new ArrayList<>();
   final AtomicBoolean isMemoryTight = new AtomicBoolean();
-  final References references = new References(() -> 0);
+  final References references = new References(System::nanoTime);
   private final AtomicLong stoodStill = new AtomicLong();
   private final GatewayCounters counters = new GatewayCounters(meters);
   private volatile long stride;

@@ -86,6 +86,18 @@ class LongReadsTest {
     assertThat(reads).allSatisfy(read -> assertThat(read).succeedsWithin(LIMIT).isEqualTo(2L));
   }
 
+  @Test
+  void namedKeepsVersionsForOneUntilItIsOver() throws Exception {
+    Name zone = Name.fromString("large.example.");
+    Future<Long> read = threads.submit(() -> serialAfterChanges(zone));
+    await().atMost(LIMIT).until(() -> !askedForAll.isEmpty() && local.isBeingRead(zone));
+
+    goesOn.countDown();
+
+    assertThat(read).succeedsWithin(LIMIT);
+    assertThat(local.isBeingRead(zone)).isFalse();
+  }
+
   private long serialAfterChanges(Name zone) throws IOException, InterruptedException {
     return local.read(zone, Optional.of(soa(zone, 1))).head().getSerial();
   }
