@@ -215,7 +215,11 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             desk,
             parts.peers(),
             new Batches(
-                deletedNames.counting(parts.server().unanswered().counting(updates)),
+                parts
+                    .local()
+                    .references()
+                    .reads()
+                    .working(deletedNames.counting(parts.server().unanswered().counting(updates))),
                 toNamed(DnsPool.Limits.NAMED),
                 parts.local(),
                 desk,

@@ -90,7 +90,7 @@ final class QueryLanes {
     Optional<Name> zone = zones.of(query.name());
     if (query.type() == Type.SOA && zone.filter(query.name()::equals).isPresent()) {
       try (var _ = wide.enter(asker, message.length)) {
-        return named.exchange(message, timeout);
+        return references.asking(Set.of(query.name()), named).exchange(message, timeout);
       }
     }
     Optional<Kind> kind = zone.map(it -> new Kind(it, query.type() == Type.SOA));

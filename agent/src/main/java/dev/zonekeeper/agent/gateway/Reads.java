@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.dns.net.Exchanger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,26 +13,29 @@ import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
 /**
- * What {@code named} is answering and will be through with by itself: queries of clients, and
- * transfers to members. Each holds the version of its zone with which it began. Thread-safe.
+ * What {@code named} is answering and will be through with by itself: queries, and transfers to
+ * members. Each holds the version of its zone with which it began. Thread-safe.
+ *
+ * <p>A thread that has sent an answer may do other work first, and let go of the version seconds
+ * later. So a query lasts until all is done that {@code named} had when its answer came.
  */
 public final class Reads {
   /** Each commit is read by a transfer. One that is over by then has kept hardly anything. */
   static final Duration SHORT = Duration.ofMillis(50);
 
-  /** One that has lasted so long is not waited for. */
+  /** What has lasted so long is not waited for. */
   static final Duration LONG = Duration.ofSeconds(5);
 
   /** To be closed when named's answer has come, or is given up. */
-  public final class Read implements AutoCloseable {
+  public final class Request implements AutoCloseable {
     private final Set<Name> zones;
-    private final Duration unnoticed;
+    private final boolean isTransfer;
     private final long begun = nanoTime.getAsLong();
     private final CountDownLatch over = new CountDownLatch(1);
 
-    private Read(Set<Name> zones, Duration unnoticed) {
+    private Request(Set<Name> zones, boolean isTransfer) {
       this.zones = zones;
-      this.unnoticed = unnoticed;
+      this.isTransfer = isTransfer;
     }
 
     private long nanosUntil(Duration age) {
@@ -40,29 +44,52 @@ public final class Reads {
 
     @Override
     public void close() {
-      zones.forEach(zone -> underWay.computeIfPresent(zone, (_, all) -> without(this, all)));
+      for (Name zone : zones) {
+        if (!isTransfer) {
+          lastAnswered.put(zone, nanoTime.getAsLong());
+        }
+        underWay.computeIfPresent(zone, (_, all) -> without(this, all));
+      }
+      work.remove(this);
       over.countDown();
     }
   }
 
   private final LongSupplier nanoTime;
-  private final Map<Name, List<Read>> underWay = new ConcurrentHashMap<>();
+  private final Map<Name, List<Request>> underWay = new ConcurrentHashMap<>();
+  private final Map<Name, Long> lastAnswered = new ConcurrentHashMap<>();
+
+  /** What may keep a thread, in whatever zone. A transfer does so only for a message at a time. */
+  private final Set<Request> work = ConcurrentHashMap.newKeySet();
 
   Reads(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
-  /** A client's query, which may look into these zones, is about to be sent. */
-  Read query(Set<Name> zones) {
-    return begin(new Read(zones, Duration.ZERO));
+  /** A query, which may look into these zones, is about to be sent. */
+  public Request query(Set<Name> zones) {
+    Request query = begin(new Request(zones, false));
+    work.add(query);
+    return query;
   }
 
   /** A transfer to this member, or to another, is about to be asked for. */
-  public Read transfer(Name zone) {
-    return begin(new Read(Set.of(zone), SHORT));
+  public Request transfer(Name zone) {
+    return begin(new Request(Set.of(zone), true));
   }
 
-  private Read begin(Read read) {
+  /**
+   * The same way to named, for updates: they keep a thread, and hold no version beyond their end.
+   */
+  public Exchanger working(Exchanger named) {
+    return (message, timeout) -> {
+      try (var _ = query(Set.of())) {
+        return named.exchange(message, timeout);
+      }
+    };
+  }
+
+  private Request begin(Request read) {
     for (Name zone : read.zones) {
       underWay.merge(
           zone,
@@ -72,26 +99,43 @@ public final class Reads {
     return read;
   }
 
-  private static List<Read> without(Read read, List<Read> all) {
-    List<Read> others = all.stream().filter(other -> other != read).toList();
+  private static List<Request> without(Request read, List<Request> all) {
+    List<Request> others = all.stream().filter(other -> other != read).toList();
     return others.isEmpty() ? null : others;
   }
 
   boolean areOf(Name zone) {
-    return of(zone).stream().anyMatch(read -> read.nanosUntil(read.unnoticed) <= 0);
+    return of(zone).stream().anyMatch(read -> !read.isTransfer || read.nanosUntil(SHORT) <= 0)
+        || !workBeforeLastAnswer(zone).isEmpty();
   }
 
   /** Blocks until those of that zone that named has now are over; false if one lasts too long. */
   public boolean await(Name zone) throws InterruptedException {
-    for (Read read : of(zone)) {
-      if (!read.over.await(read.nanosUntil(LONG), TimeUnit.NANOSECONDS)) {
+    return await(of(zone)) && await(workBeforeLastAnswer(zone));
+  }
+
+  private static boolean await(List<Request> all) throws InterruptedException {
+    for (Request one : all) {
+      if (!one.over.await(one.nanosUntil(LONG), TimeUnit.NANOSECONDS)) {
         return false;
       }
     }
     return true;
   }
 
-  private List<Read> of(Name zone) {
+  private List<Request> of(Name zone) {
     return underWay.getOrDefault(zone, List.of());
+  }
+
+  private List<Request> workBeforeLastAnswer(Name zone) {
+    Long answered = lastAnswered.get(zone);
+    if (answered == null) {
+      return List.of();
+    }
+    List<Request> earlier = work.stream().filter(one -> one.begun - answered <= 0).toList();
+    if (earlier.isEmpty()) {
+      lastAnswered.remove(zone, answered);
+    }
+    return earlier;
   }
 }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -126,7 +127,10 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     if (zone.equals(ZoneSpec.CATALOG)) {
       key().apply(query, null);
     }
-    Message answer = new Message(udp.exchange(query.toWire(), ANSWER_LIMIT));
+    Message answer;
+    try (var _ = references.reads().query(Set.of(zone))) {
+      answer = new Message(udp.exchange(query.toWire(), ANSWER_LIMIT));
+    }
     if (answer.getRcode() != Rcode.NOERROR || !answer.getHeader().getFlag(Flags.AA)) {
       return Optional.empty();
     }
@@ -147,7 +151,7 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
     if (files.isInZoneBelow(zone, owner)) {
       return Optional.empty();
     }
-    try {
+    try (var _ = references.reads().query(Set.of(zone))) {
       byte[] answer = ask(zone, owner, type);
       return files.isInZoneBelow(zone, owner) ? Optional.empty() : Optional.of(answer); // a new one
     } catch (IOException e) {

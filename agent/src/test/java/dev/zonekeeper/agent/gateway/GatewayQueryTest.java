@@ -60,8 +60,9 @@ class GatewayQueryTest {
     assertThat(leader.named.received()).hasSize(3).allMatch(each -> each.length == sent.length);
   }
 
-  @Test
-  void aQueryRefersToItsZoneUntilNamedHasAnsweredIt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {Type.NS, Type.SOA})
+  void aQueryRefersToItsZoneUntilNamedHasAnsweredIt(int type) throws Exception {
     Member leader = scene.leader(patient());
     Semaphore answers = new Semaphore(0);
     leader.named.does((message, exchange) -> {
@@ -69,7 +70,7 @@ class GatewayQueryTest {
       exchange.answer(answer(message));
     });
 
-    scene.udp(leader).send(query(7, HOST, Type.A).toWire());
+    scene.udp(leader).send(query(7, ZONE, type).toWire());
     await().until(() -> leader.references.isBeingRead(ZONE));
     assertThat(leader.references.isBeingRead(Name.root)).isFalse();
     answers.release();

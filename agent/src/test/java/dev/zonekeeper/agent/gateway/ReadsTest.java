@@ -19,11 +19,30 @@ class ReadsTest {
     var second = reads.query(Set.of(ZONE));
 
     first.close();
-    assertThat(reads.areOf(Name.root)).isFalse();
     assertThat(reads.areOf(ZONE)).isTrue();
 
     second.close();
+    assertThat(reads.areOf(Name.root)).isFalse();
     assertThat(reads.areOf(ZONE)).isFalse();
+  }
+
+  @Test
+  void andUntilNamedHasDoneWhatItHadWhenThatWasAnswered() throws Exception {
+    var query = reads.query(Set.of(ZONE));
+    var earlier = reads.query(Set.of());
+    query.close();
+    now = Reads.LONG.toNanos();
+
+    try (var _ = reads.query(Set.of())) {
+      assertThat(reads.areOf(ZONE)).isTrue();
+      assertThat(reads.areOf(Name.root)).isFalse();
+      assertThat(reads.await(ZONE)).isFalse();
+
+      earlier.close();
+
+      assertThat(reads.areOf(ZONE)).isFalse();
+      assertThat(reads.await(ZONE)).isTrue();
+    }
   }
 
   @Test
