@@ -154,6 +154,7 @@ public final class Gateway {
         new TransferPath(
             toAsk,
             commits,
+            new ServedZones(zones),
             forQueries,
             oldVersions,
             references,

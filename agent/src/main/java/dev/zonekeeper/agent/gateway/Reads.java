@@ -26,7 +26,7 @@ public final class Reads {
   /** What has lasted so long is not waited for. */
   static final Duration LONG = Duration.ofSeconds(5);
 
-  /** To be closed when named's answer has come, or is given up. */
+  /** To be closed when named's answer has come, or is given up; again if more has come. */
   public final class Request implements AutoCloseable {
     private final Set<Name> zones;
     private final boolean isTransfer;

@@ -36,6 +36,7 @@ final class TransferPath {
 
   private final LeaderRoute route;
   private final Commits commits;
+  private final ServedZones zones;
   private final DnsPool named;
   private final OldVersions oldVersions;
   private final References references;
@@ -60,6 +61,7 @@ final class TransferPath {
   TransferPath(
       LeaderRoute route,
       Commits commits,
+      ServedZones zones,
       DnsPool named,
       OldVersions oldVersions,
       References references,
@@ -69,6 +71,7 @@ final class TransferPath {
       LongSupplier nanoTime) {
     this.route = route;
     this.commits = commits;
+    this.zones = zones;
     this.named = named;
     this.oldVersions = oldVersions;
     this.references = references;
@@ -122,12 +125,7 @@ final class TransferPath {
               try (var turn = turns.take(key);
                   var _ = oldVersions.hold(query.name(), key, relay)) {
                 relay.turn = Optional.of(turn);
-                relay.onLong = () -> references.transferBegins(query.name());
-                return relay(named, relay);
-              } finally {
-                if (relay.isLong) {
-                  references.transferEnds(query.name(), relay.progress.complete());
-                }
+                return relayToClient(query, relay);
               }
             } catch (Admission.QueueFullException e) {
               return turnedAway(e);
@@ -187,6 +185,27 @@ final class TransferPath {
       counters.limits().reached(AtLimit.Limit.SLOW_TRANSFERS, () -> Gateway.nameOf(key));
     }
     return must;
+  }
+
+  /**
+   * It begins and ends as a query does. In between nobody can wait for it: its client may be slow.
+   */
+  private Answer relayToClient(Peek.Readable query, Relay relay)
+      throws NotSentException, NotCommittedException, InterruptedException {
+    Reads.Request asQuery = references.reads().query(zones.askedBy(query));
+    relay.onLong =
+        () -> {
+          references.transferBegins(query.name());
+          asQuery.close();
+        };
+    try {
+      return relay(named, relay);
+    } finally {
+      asQuery.close();
+      if (relay.isLong) {
+        references.transferEnds(query.name(), relay.progress.complete());
+      }
+    }
   }
 
   private Answer relay(DnsPool from, Relay relay)

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +183,20 @@ class GatewayTransferTest {
 
     await().until(() -> leader.commits.waiting() == 5);
     leader.commits.release();
+  }
+
+  @Test
+  void aTransferKeepsVersionsUntilNamedHasDoneWhatItHadAtItsEnd() throws Exception {
+    Member leader = scene.leader(patient());
+    leader.named.does(
+        (message, exchange) -> exchange.answer(answer(message, soa(5), address("a"), soa(5))));
+
+    try (var _ = leader.references.reads().query(Set.of())) {
+      scene.tcp(leader).ask(signed(query(1, ZONE, Type.AXFR), KEY));
+
+      assertThat(leader.references.isBeingRead(ZONE)).isTrue();
+    }
+    await().until(() -> !leader.references.isBeingRead(ZONE));
   }
 
   @Test
