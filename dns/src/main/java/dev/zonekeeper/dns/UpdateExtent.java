@@ -36,6 +36,9 @@ public final class UpdateExtent {
   private final byte[] update;
   private final Map<Name, Node> nodes = new NameMap<>();
 
+  /** Whether long records and emptied names count as more. */
+  private boolean weighs = true;
+
   /**
    * @param ofType how many records each RRset has that the update names
    * @param others how many others each name has
@@ -126,6 +129,13 @@ public final class UpdateExtent {
     return new UpdateExtent(update, 0, 0);
   }
 
+  /** The same, but each record counts as one however long it is, and an emptied name as none. */
+  public static UpdateExtent unweighted(byte[] update) {
+    UpdateExtent extent = of(update);
+    extent.weighs = false;
+    return extent;
+  }
+
   /**
    * How many records a name has, by the answer to the question for all of them (type ANY). Empty if
    * that does not tell: they are too many for it, or the name is below a delegation or a DNAME.
@@ -155,7 +165,7 @@ public final class UpdateExtent {
       Name owner = record.owner();
       Node node = owner == null ? null : nodes.get(owner);
       if (node != null) {
-        node.has(record.type(), record.form(), moreFor(record.dataLength()));
+        node.has(record.type(), record.form(), weighs ? moreFor(record.dataLength()) : 0);
       }
     }
   }
@@ -194,7 +204,7 @@ public final class UpdateExtent {
         Rrset ds = node.rrsets.get(Type.DS);
         changed.accept(owner, ds.records + ds.more);
       }
-      if (node.mayBeEmptied) {
+      if (weighs && node.mayBeEmptied) {
         changed.accept(owner, EmptiedNames.weight(owner) - 1);
       }
     });

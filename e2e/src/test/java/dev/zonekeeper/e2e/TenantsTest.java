@@ -165,7 +165,7 @@ final class TenantsTest {
     }
     assertThat(Updates.sendOverTcp(leader, Updates.signed(before, key))).isEqualTo("NOERROR");
     Update inVain = new Update(Names.absolute(zone));
-    for (int i = 0; i < 1_500; i++) {
+    for (int i = 0; i < 450; i++) {
       inVain.delete(address);
       inVain.add(address);
     }
@@ -180,7 +180,7 @@ final class TenantsTest {
           try (var unread = new Wire.Tcp(leader)) {
             unread.send(question);
             assertThat(unread.receive(LocalCluster.HEALING)).isPresent();
-            IntStream.range(0, 5)
+            IntStream.range(0, 50)
                 .forEach(_ -> Updates.sendOverTcp(leader, Updates.signed(inVain, key)));
           }
           return cluster.logs().sinceMark(1000).contains(zone + ".: loaded anew");

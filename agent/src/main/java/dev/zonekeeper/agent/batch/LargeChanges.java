@@ -3,9 +3,15 @@ package dev.zonekeeper.agent.batch;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.UpdateExtent;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
@@ -20,6 +26,12 @@ final class LargeChanges {
    * long.
    */
   static final int MOST = UpdateExtent.MOST_OF_A_NAME + UpdateExtent.MOST_OF_A_TYPE;
+
+  /**
+   * Five full RRsets, each deleted and added. To take an update back named passes all {@link
+   * KeptVersions} of a name for each change there, and the update's own are among them.
+   */
+  static final int MOST_AT_A_NAME = 10 * UpdateExtent.MOST_OF_A_TYPE;
 
   /**
    * How many several may change together if all that they are about is as large as can be, which it
@@ -58,17 +70,75 @@ final class LargeChanges {
         && (update.mostChanged() <= MOST || looks.mostChangedBy(update) <= MOST)) {
       return false;
     }
-    if (UpdateExtent.of(update.message()).records() > MOST) {
-      return true; // whatever the zone has
-    }
-    UpdateExtent asked = UpdateExtent.of(update.message());
-    Questions questions = looks.questions(update, asked.names().size());
-    if (questions.allAt(asked.names(), Type.ANY, asked::take) && asked.records() <= MOST) {
+    Set<Name> names = UpdateExtent.of(update.message()).names();
+    return isSeen(update, names, UpdateExtent::of, extent -> extent.records() > MOST, arrived);
+  }
+
+  /** The same of {@link #MOST_AT_A_NAME}. */
+  boolean isTooLargeAtAName(ClientUpdate update, long arrived)
+      throws IOException, InterruptedException {
+    if (!mayBeTooLargeAtAName(update)) {
       return false;
     }
-    UpdateExtent transferred = UpdateExtent.of(update.message());
+    List<Name> suspects =
+        withTooMany(UpdateExtent.mostOfEach(update.message(), looks.mostOfAName(update.zone())));
+    return !suspects.isEmpty()
+        && isSeen(
+            update,
+            suspects,
+            UpdateExtent::unweighted,
+            extent -> !withTooMany(extent.ofEach()).isEmpty(),
+            arrived);
+  }
+
+  private static boolean mayBeTooLargeAtAName(ClientUpdate update) {
+    return update.mostChanged() > MOST_AT_A_NAME
+        && !withTooMany(UpdateExtent.mostOfEach(update.message())).isEmpty();
+  }
+
+  private static List<Name> withTooMany(Map<Name, Integer> changes) {
+    return changes.keySet().stream().filter(name -> changes.get(name) > MOST_AT_A_NAME).toList();
+  }
+
+  /** An answer may show more than a name has, by a wildcard: only a transfer is held against it. */
+  private boolean isSeen(
+      ClientUpdate update,
+      Collection<Name> names,
+      Function<byte[], UpdateExtent> extentOf,
+      Predicate<UpdateExtent> tooLarge,
+      long arrived)
+      throws IOException, InterruptedException {
+    if (tooLarge.test(extentOf.apply(update.message()))) {
+      return true; // whatever the zone has
+    }
+    UpdateExtent asked = extentOf.apply(update.message());
+    Questions questions = looks.questions(update, names.size());
+    if (questions.allAt(names, Type.ANY, asked::take) && !tooLarge.test(asked)) {
+      return false;
+    }
+    UpdateExtent transferred = extentOf.apply(update.message());
     return looks.lookAtAll(update, questions, arrived, transferred::take)
-        && transferred.records() > MOST;
+        && tooLarge.test(transferred);
+  }
+
+  /** Those that may be too large at a name are all looked at, and count as of one name. */
+  boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
+    Map<Boolean, List<ClientUpdate>> suspected =
+        updates.stream().collect(Collectors.partitioningBy(LargeChanges::mayBeTooLargeAtAName));
+    if (!areSeenToChange(suspected.get(true), UpdateExtent::unweighted, MOST_AT_A_NAME)) {
+      return false;
+    }
+    // No sample would do there: a few names can have what counts as thousands.
+    return looks.mayFindLongRecords(updates.getFirst().zone())
+        ? areSeenToChange(updates, UpdateExtent::of, MOST)
+        : areDrawnWithFew(suspected.get(false));
+  }
+
+  /** Whether {@link #changeFewTogether} holds of them whatever the zone has. */
+  boolean needNoLook(List<ClientUpdate> updates) {
+    return !looks.mayFindLongRecords(updates.getFirst().zone())
+        && updates.stream().mapToInt(ClientUpdate::mostChanged).sum() <= MOST
+        && updates.stream().noneMatch(LargeChanges::mayBeTooLargeAtAName);
   }
 
   /**
@@ -76,12 +146,13 @@ final class LargeChanges {
    * wants to do harm does not know which. One that may have twice as much to change has twice the
    * chance.
    */
-  boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
-    if (looks.mayFindLongRecords(updates.getFirst().zone())) {
-      return areSeenToChangeFew(updates);
-    }
+  private boolean areDrawnWithFew(List<ClientUpdate> updates)
+      throws IOException, InterruptedException {
     int most = updates.stream().mapToInt(ClientUpdate::mostChanged).sum();
-    int lots = most <= MOST ? 0 : Math.ceilDiv(SAMPLE * most, MOST);
+    if (most <= MOST) {
+      return true;
+    }
+    int lots = Math.ceilDiv(SAMPLE * most, MOST);
     Questions questions = looks.questionsOfBatch(updates.getFirst(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
@@ -93,16 +164,13 @@ final class LargeChanges {
     return true;
   }
 
-  /** Whether {@link #changeFewTogether} holds of them whatever the zone has. */
-  boolean needNoLook(List<ClientUpdate> updates) {
-    return !looks.mayFindLongRecords(updates.getFirst().zone())
-        && updates.stream().mapToInt(ClientUpdate::mostChanged).sum() <= MOST;
-  }
-
-  /** No sample would do: a few names can have what counts as thousands. */
-  private boolean areSeenToChangeFew(List<ClientUpdate> updates)
+  private boolean areSeenToChange(
+      List<ClientUpdate> updates, Function<byte[], UpdateExtent> extentOf, int atMost)
       throws IOException, InterruptedException {
-    List<UpdateExtent> each = updates.stream().map(one -> UpdateExtent.of(one.message())).toList();
+    if (updates.isEmpty()) {
+      return true;
+    }
+    List<UpdateExtent> each = updates.stream().map(ClientUpdate::message).map(extentOf).toList();
     Questions questions =
         looks.questionsOfBatch(
             updates.getFirst(), each.stream().mapToInt(one -> one.names().size()).sum());
@@ -113,7 +181,7 @@ final class LargeChanges {
       }
       records += one.records();
     }
-    return records <= MOST;
+    return records <= atMost;
   }
 
   /** How many records those count as that were let through as one, up to {@link #MOST}. */

@@ -35,6 +35,12 @@ final class Safeguards {
           "it changes more than %d records at once, and others would wait: send it in parts"
               .formatted(LargeChanges.MOST));
 
+  private static final ExtendedError TOO_LARGE_AT_A_NAME =
+      new ExtendedError(
+          ExtendedError.PROHIBITED,
+          "it changes more than %d records of one name at once: send it in parts"
+              .formatted(LargeChanges.MOST_AT_A_NAME));
+
   private static final ExtendedError TOO_MANY_CHECKS =
       new ExtendedError(
           ExtendedError.PROHIBITED,
@@ -170,6 +176,8 @@ final class Safeguards {
         why = TOO_MANY_NAME_SERVERS;
       } else if (largeChanges.isTooLarge(update, arrived)) {
         why = TOO_LARGE;
+      } else if (hasRights(update) && largeChanges.isTooLargeAtAName(update, arrived)) {
+        why = TOO_LARGE_AT_A_NAME;
       } else if (hasRights(update) && leavesServerToWildcard(update, arrived)) {
         why = SERVER_ON_WILDCARD;
       } else if (mayHaveTooManyTypes

@@ -141,18 +141,20 @@ class RollbacksTest {
   /** Glue that nobody knows of may keep them. */
   @Test
   void versions_are_counted_from_one_that_is_taken_back_until_one_is_applied() throws Exception {
-    ClientUpdate piling = Updates.read(Updates.addingAndDeleting("x", 1_000));
     send(small, Rcode.REFUSED, Duration.ZERO);
-    for (int i = 0; i < 6; i++) {
-      assertThat(safeguards.refusal(piling)).isEmpty();
-      send(small, Rcode.NXRRSET, Duration.ZERO);
-    }
-    assertThatThrownBy(() -> safeguards.refusal(piling)).hasMessageContaining("versions");
-    assertThat(safeguards.versionsPassedBy(piling.zone(), piling.message())).isPositive();
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 100; i++) { // each second is drawn, and eleven are too many
+                assertThat(safeguards.refusal(heavy)).isEmpty();
+                send(small, Rcode.NXRRSET, Duration.ZERO);
+              }
+            })
+        .hasMessageContaining("versions");
+    assertThat(safeguards.versionsPassedBy(heavy.zone(), heavy.message())).isPositive();
 
     send(small, Rcode.NOERROR, Duration.ZERO);
 
-    assertThat(safeguards.refusal(piling)).isEmpty();
+    assertThat(safeguards.refusal(heavy)).isEmpty();
   }
 
   @Test
@@ -192,9 +194,10 @@ class RollbacksTest {
   /** One of less than 1,000 changes that was let through, and passes 10,000 or more for each. */
   private ClientUpdate pastVersions() throws Exception {
     zone.keepsVersions(true);
-    for (int i = 0; i < 6; i++) {
-      ClientUpdate piling = Updates.read(Updates.addingAndDeleting("x", 1_000));
-      assertThat(safeguards.refusal(piling)).isEmpty();
+    byte[] one = Updates.adding("x");
+    long none = safeguards.versionsPassedBy(heavy.zone(), one); // as if one lot was drawn
+    while (safeguards.versionsPassedBy(heavy.zone(), one) < 7 * none) {
+      assertThat(safeguards.refusal(heavy)).isEmpty();
     }
     ClientUpdate light = Updates.read(Updates.addingAndDeleting("x", 390));
     assertThat(safeguards.refusal(light)).isEmpty();

@@ -53,12 +53,12 @@ class SafeguardedBatchesTest extends WithBatches {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 250", "6, 35"})
+  @CsvSource({"0, 250", "100, 35"})
   void who_has_no_rights_has_named_pass_few_versions(int piling, int most) throws Exception {
     commit(asking(1_000).toWire());
     soa.keepsVersions(true);
-    for (int i = 0; i < piling; i++) {
-      commit(Updates.addingAndDeleting("x", 1_000));
+    for (int i = 0; i < piling && passes(asking(most + 1)); i++) { // each second is drawn
+      commit(Updates.addingAndDeleting("x", 500));
     }
     hasRights = false;
     sent.clear();
@@ -71,6 +71,15 @@ class SafeguardedBatchesTest extends WithBatches {
     commit(asking(most).toWire());
     commit(Updates.signed(asking(most)));
     assertThat(sent).hasSize(3);
+  }
+
+  private boolean passes(Update unsigned) throws Exception {
+    try {
+      commit(unsigned.toWire());
+      return true;
+    } catch (NotSentException _) {
+      return false;
+    }
   }
 
   @ParameterizedTest
@@ -408,7 +417,7 @@ class SafeguardedBatchesTest extends WithBatches {
     assertThat(sent).hasSize(2);
     sent.clear();
 
-    soa.has(texts(50, "h0", "h1", "h2", "h3", "h4", "h5", "h6", "h7"));
+    soa.has(texts(501, "h0", "h1", "h2", "h3", "h4", "h5", "h6", "h7"));
     for (FutureTask<byte[]> answer : atOnce(updates)) {
       assertThat(new Message(answer.get()).getRcode()).isEqualTo(Rcode.NOERROR);
     }

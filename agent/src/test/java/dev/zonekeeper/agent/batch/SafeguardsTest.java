@@ -17,6 +17,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.DSRecord;
 import org.xbill.DNS.NSRecord;
@@ -88,14 +90,82 @@ class SafeguardsTest {
   @Test
   void what_would_pass_too_many_versions_neither_goes_with_others_nor_alone() throws Exception {
     zone.keepsVersions(true);
-    ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 1_000));
-    for (int i = 0; i < 6; i++) {
-      assertThat(safeguards.refusal(heavy)).isEmpty();
-    }
+    ClientUpdate heavy = Updates.read(Updates.addingAndDeleting("x", 500));
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 100; i++) { // each second is drawn, and eleven are too many
+                assertThat(safeguards.refusal(heavy)).isEmpty();
+              }
+            })
+        .hasMessageContaining("versions");
 
     assertThat(safeguards.mayGoTogether(List.of(heavy, Updates.read(Updates.adding("y")))))
         .isFalse();
     assertThatThrownBy(() -> safeguards.refusal(heavy)).isInstanceOf(NotSentException.class);
+  }
+
+  @Test
+  void a_thousand_records_of_a_name_change_at_once_and_no_more() throws Exception {
+    assertThat(safeguards.refusal(Updates.read(Updates.addingAndDeleting("x", 500)))).isEmpty();
+    assertThat(safeguards.refusal(Updates.read(Updates.addingAndDeleting("x", 501)))).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false, false", "1001, false, true", "1000, true, false", "1001, true, true"})
+  void nor_are_more_deleted_with_their_name(int records, boolean hidden, boolean refused)
+      throws Exception {
+    zone.has(texts("h1", records));
+    if (hidden) {
+      zone.isHidden();
+    }
+
+    assertThat(safeguards.refusal(deletions(2).getLast()).isPresent()).isEqualTo(refused);
+  }
+
+  @Test
+  void nor_in_company_whatever_is_drawn() throws Exception {
+    zone.has(texts("h1", LargeChanges.MOST_AT_A_NAME + 1));
+    TXTRecord other = new TXTRecord(Updates.name("other"), DClass.IN, 60, "t");
+    Update small = new Update(NamedFixture.ZONE);
+    small.delete(other);
+
+    assertThat(
+            safeguards.mayGoTogether(
+                List.of(Updates.read(Updates.signed(small)), deletions(2).getLast())))
+        .isFalse();
+  }
+
+  @Test
+  void names_that_are_deleted_together_take_one_question_each() throws Exception {
+    assertThat(safeguards.mayGoTogether(deletions(8))).isTrue();
+
+    assertThat(zone.questions()).as("and some by lot, for large RRsets").isBetween(8, 15);
+  }
+
+  @Test
+  void below_a_delegation_they_take_one_transfer_for_all() throws Exception {
+    zone.isHidden();
+
+    for (ClientUpdate deletion : deletions(8)) {
+      assertThat(safeguards.refusal(deletion)).isEmpty();
+    }
+
+    assertThat(zone.transfers()).isOne();
+  }
+
+  @Test
+  void a_name_with_a_long_record_can_be_deleted() throws Exception {
+    List<String> text = Collections.nCopies(240, "x".repeat(250));
+    zone.has(List.of(new TXTRecord(Updates.name("h0"), DClass.IN, 60, text)));
+    zone.hasLongRecords();
+
+    assertThat(safeguards.refusal(deletions(1).getFirst())).isEmpty();
+  }
+
+  private static List<TXTRecord> texts(String name, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new TXTRecord(Updates.name(name), DClass.IN, 60, "" + i))
+        .toList();
   }
 
   @Test
