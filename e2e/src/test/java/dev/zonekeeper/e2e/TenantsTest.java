@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -165,7 +166,7 @@ final class TenantsTest {
     }
     assertThat(Updates.sendOverTcp(leader, Updates.signed(before, key))).isEqualTo("NOERROR");
     Update inVain = new Update(Names.absolute(zone));
-    for (int i = 0; i < 450; i++) {
+    for (int i = 0; i < 390; i++) {
       inVain.delete(address);
       inVain.add(address);
     }
@@ -174,16 +175,20 @@ final class TenantsTest {
             ? Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire()
             : Updates.transfer(key, zone);
 
+    BooleanSupplier isLoaded =
+        () -> cluster.logs().sinceMark(1000).contains(zone + ".: loaded anew");
     await("it is loaded anew")
         .atMost(LocalCluster.HEALING)
         .until(() -> {
           try (var unread = new Wire.Tcp(leader)) {
             unread.send(question);
             assertThat(unread.receive(LocalCluster.HEALING)).isPresent();
-            IntStream.range(0, 50)
-                .forEach(_ -> Updates.sendOverTcp(leader, Updates.signed(inVain, key)));
+            for (int i = 0; i < 100 && !isLoaded.getAsBoolean(); i++) {
+              inVain.getHeader().setID(i); // or it is taken for a retransmission
+              Updates.sendOverTcp(leader, Updates.signed(inVain, key));
+            }
           }
-          return cluster.logs().sinceMark(1000).contains(zone + ".: loaded anew");
+          return isLoaded.getAsBoolean();
         });
 
     Update after = new Update(Names.absolute(zone));
