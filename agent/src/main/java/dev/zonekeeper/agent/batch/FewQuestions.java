@@ -135,6 +135,11 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
+  public boolean isMemoryTight() {
+    return zones.isMemoryTight();
+  }
+
+  @Override
   public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     zones.loadAnew(zone, then);
   }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -32,6 +33,9 @@ import org.xbill.DNS.Type;
  *
  * <p>Glue that nobody knows of would let them pile up for good, as it goes only with the next
  * update that is applied. So from one that is taken back until then all names count as referred to.
+ *
+ * <p>They take memory, too, for which the largest zone would be blamed. So those of all names of a
+ * zone are bounded by its size, which is also what it costs to be rid of them.
  *
  * <p>Only a look tells how many changes an update makes, so they are counted by lot. The versions
  * go with the references, or else when the zone is loaded anew. For each zone to be used by one
@@ -52,6 +56,18 @@ final class KeptVersions {
   /** One change in so many is drawn, and counts for as many. */
   static final int ONE_IN = 2_000;
 
+  /**
+   * While memory is tight a zone may have a version for so many of its octets, and one lot in any
+   * case. It is about what one of a full RRset of addresses takes.
+   */
+  static final int OCTETS_OF_ONE = 2_048;
+
+  /** Otherwise so many times as many. */
+  static final int WITH_MEMORY_TO_SPARE = 100;
+
+  /** So often it is seen to that no zone keeps too many to which no update comes. */
+  static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
+
   /** In less time named makes too few versions to matter. */
   static final Duration LONG = Duration.ofMillis(20);
 
@@ -67,6 +83,12 @@ final class KeptVersions {
      */
     private final Set<Name> keysBeyondMost = new HashSet<>();
 
+    /** Those that have added to it when it took too much memory. */
+    private final Set<Name> keysBeyondMemory = ConcurrentHashMap.newKeySet();
+
+    /** Of all names. */
+    private final AtomicLong all = new AtomicLong();
+
     /** By the updates that were admitted last, at most. */
     private volatile long passed;
 
@@ -75,6 +97,7 @@ final class KeptVersions {
     }
 
     synchronized void add(Name key, Name name, int lots) {
+      all.addAndGet((long) lots * ONE_IN);
       int place = placeOf(name);
       drawn[place] = (byte) Math.min(drawn[place] + lots, Byte.MAX_VALUE);
       if (at(name) > MOST) {
@@ -116,12 +139,14 @@ final class KeptVersions {
   private final Set<Name> lastWasTakenBack = ConcurrentHashMap.newKeySet();
   private final Set<Name> loading = ConcurrentHashMap.newKeySet();
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
+  private final AtomicLong sweptAt;
 
   KeptVersions(NamedZones zones, ZoneLooks looks, Executor background, LongSupplier nanoTime) {
     this.background = background;
     this.zones = zones;
     this.looks = looks;
     this.nanoTime = nanoTime;
+    this.sweptAt = new AtomicLong(nanoTime.getAsLong());
   }
 
   /**
@@ -133,6 +158,7 @@ final class KeptVersions {
    */
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
+    sweepIfDue(arrived);
     counted.remove(zone);
     boolean areAllKept = lastWasTakenBack.contains(zone);
     if (zones.isBeingRead(zone)) {
@@ -164,7 +190,8 @@ final class KeptVersions {
     List<Changes> all = updates.stream().map(one -> Changes.of(one, kept, ofAName)).toList();
     Pile pile = piles.get(zone);
     if (pile != null) {
-      if (passTooMany(all, pile) && !isLessThanFeared(all, pile, arrived)) {
+      if (pile.keysBeyondMemory.contains(writer.key())
+          || (passTooMany(all, pile) && !isLessThanFeared(all, pile, arrived))) {
         return false;
       }
       pile.passed = passed(all, pile);
@@ -313,9 +340,48 @@ final class KeptVersions {
 
   private void add(Writer writer, Name name, int changesAndLot) {
     if (changesAndLot >= ONE_IN) {
-      piles
-          .computeIfAbsent(writer.zone(), _ -> new Pile())
-          .add(writer.key(), name, changesAndLot / ONE_IN);
+      Pile pile = piles.computeIfAbsent(writer.zone(), _ -> new Pile());
+      pile.add(writer.key(), name, changesAndLot / ONE_IN);
+      if (takesTooMuch(writer.zone(), pile)) {
+        pile.keysBeyondMemory.add(writer.key());
+      }
+    }
+  }
+
+  private boolean takesTooMuch(Name zone, Pile pile) {
+    long all = pile.all.get();
+    long most = Math.max(ONE_IN, zones.octets(zone) / OCTETS_OF_ONE);
+    return all > most && (all > WITH_MEMORY_TO_SPARE * most || zones.isMemoryTight());
+  }
+
+  private void sweepIfDue(long now) {
+    long last = sweptAt.get();
+    if (now - last >= SWEEP_EVERY.toNanos()
+        && sweptAt.compareAndSet(last, now)
+        && !piles.isEmpty()) {
+      background.execute(this::sweep);
+    }
+  }
+
+  /** One at a time: memory may be enough then. Reads let go by themselves. */
+  private void sweep() {
+    if (!loading.isEmpty() || !zones.isMemoryTight()) {
+      return;
+    }
+    try {
+      for (var pile : piles.entrySet()) {
+        Name zone = pile.getKey();
+        if (takesTooMuch(zone, pile.getValue())
+            && (lastWasTakenBack.contains(zone) || zones.withVersions(zone).isPresent())
+            && zones.soa(zone).isPresent()) {
+          loadAnew(zone);
+          return;
+        }
+      }
+    } catch (IOException e) {
+      LOG.debug("it is not known which versions named keeps", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -346,14 +412,13 @@ final class KeptVersions {
   private void loadAnew(Name zone) {
     long begun = nanoTime.getAsLong();
     restsUntil.values().removeIf(until -> until - begun <= 0);
-    if (loading.contains(zone) || restsUntil.containsKey(zone)) {
+    if (restsUntil.containsKey(zone) || !loading.add(zone)) {
       return;
     }
-    loading.add(zone);
     background.execute(() -> {
       try {
         zones.loadAnew(zone, () -> piles.remove(zone));
-        LOG.info("zone {}: loaded anew, as named kept too many versions of a name", zone);
+        LOG.info("zone {}: loaded anew, as named kept too many versions of its names", zone);
       } catch (IOException e) {
         LOG.info("zone {}: named keeps its versions for now: {}", zone, e.getMessage());
       } catch (InterruptedException e) {

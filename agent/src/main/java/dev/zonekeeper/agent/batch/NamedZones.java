@@ -51,6 +51,9 @@ public interface NamedZones {
    */
   boolean awaitReads(Name zone) throws InterruptedException;
 
+  /** Whether named is near to having so much memory that zones are full. */
+  boolean isMemoryTight();
+
   /**
    * Blocks until named has loaded the zone anew, without those versions.
    *

@@ -185,7 +185,7 @@ final class Safeguards {
         why = TOO_MANY_RARE_TYPES;
       } else if (hasRights(update) && !versions.admit(List.of(update), arrived)) {
         onRefused.accept(update.zone());
-        throw new IOException("named keeps too many versions of one of its names for now");
+        throw new IOException("named keeps too many versions of names in its zone for now");
       } else if (!largeRrsets.admit(List.of(update), arrived)) {
         why = TOO_MANY_COPIES;
       } else {

@@ -389,6 +389,9 @@ public final class Gateway {
       oldVersions.changed(update.name(), request.message());
     } else if (replies.signerOf(request).isPresent()) {
       first.answered(answer, NONE);
+      if (answer instanceof Answer.Relayed) {
+        oldVersions.refused(update.name(), request.message());
+      }
     } else {
       first.told(answer);
     }

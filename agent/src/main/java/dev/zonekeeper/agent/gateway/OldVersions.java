@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.xbill.DNS.Name;
 
@@ -100,9 +101,21 @@ final class OldVersions {
 
   /** This update has changed the zone, or may have. */
   void changed(Name zone, byte[] update) {
+    fallBehind(zone, update, EmptiedNames::within);
+  }
+
+  /**
+   * named may have taken this one back, and keeps those versions, too. It may be any key's, so it
+   * counts only where memory is tight.
+   */
+  void refused(Name zone, byte[] update) {
+    fallBehind(zone, update, _ -> 0);
+  }
+
+  private void fallBehind(Name zone, byte[] update, ToIntFunction<byte[]> namesEmptiedBy) {
     if (held.stream().anyMatch(version -> version.zone.equals(zone))) {
       int records = UpdatedNames.atMost(update);
-      int names = EmptiedNames.within(update);
+      int names = namesEmptiedBy.applyAsInt(update);
       held.stream()
           .filter(version -> version.zone.equals(zone))
           .forEach(version -> version.fallsBehind(records, names));

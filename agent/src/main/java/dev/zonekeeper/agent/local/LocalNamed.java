@@ -7,6 +7,7 @@ import dev.zonekeeper.agent.commit.SerialRefusedException;
 import dev.zonekeeper.agent.commit.ZoneSource;
 import dev.zonekeeper.agent.follow.LocalZones;
 import dev.zonekeeper.agent.gateway.References;
+import dev.zonekeeper.agent.named.Growth;
 import dev.zonekeeper.agent.named.NameServer;
 import dev.zonekeeper.agent.named.NamedConf;
 import dev.zonekeeper.agent.named.Reloads;
@@ -209,6 +210,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   @Override
   public boolean awaitReads(Name zone) throws InterruptedException {
     return references.reads().await(zone);
+  }
+
+  @Override
+  public boolean isMemoryTight() {
+    return Growth.hasTightMemory(server);
   }
 
   @Override

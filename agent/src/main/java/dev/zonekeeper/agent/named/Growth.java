@@ -76,6 +76,11 @@ public final class Growth {
     return memoryTaken.getAsDouble() > TIGHT;
   }
 
+  /** The same of any named. */
+  public static boolean hasTightMemory(NameServer server) {
+    return memoryTaken(server.pid()) > TIGHT;
+  }
+
   /** Looks until interrupted. */
   public void watch() throws InterruptedException {
     Rounds.make(zones, this::look, LOOK_EVERY);

@@ -244,6 +244,11 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
+  public boolean isMemoryTight() {
+    return false;
+  }
+
+  @Override
   public void loadAnew(Name zone, Runnable then) {}
 
   @Override

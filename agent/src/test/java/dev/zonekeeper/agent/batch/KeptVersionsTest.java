@@ -6,11 +6,15 @@ import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
 
@@ -18,6 +22,7 @@ import org.xbill.DNS.Update;
 class KeptVersionsTest {
   private final Soa zone = new Soa();
   private final AtomicLong now = new AtomicLong();
+  private final AtomicInteger loads = new AtomicInteger();
   private final KeptVersions versions =
       new KeptVersions(zone, new ZoneLooks(zone, now::get), Runnable::run, now::get);
 
@@ -191,6 +196,60 @@ class KeptVersionsTest {
     admitted(adding("other"), 60_000);
 
     assertThat(admits(addingAndDeleting("@", 1_000))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0, 101", "true, 0, 2", "true, 40960000, 11"})
+  void those_of_all_names_are_bounded_by_the_size_of_the_zone_and_by_memory(
+      boolean isTight, long octets, int lots) throws Exception {
+    zone.keepsVersionsBelowTheApex();
+    zone.hasOctets(octets);
+    zone.onLoad(loads::incrementAndGet);
+    if (isTight) {
+      zone.memoryGetsTight();
+    }
+
+    assertThat(admittedAtOtherNames(200)).isEqualTo(lots);
+
+    assertThat(loads).hasValue(1);
+    assertThat(admits(heavy)).isTrue();
+  }
+
+  @Test
+  void until_they_are_gone_only_the_key_that_went_beyond_waits() throws Exception {
+    zone.keepsVersionsBelowTheApex();
+    zone.memoryGetsTight();
+    admittedAtOtherNames(200);
+
+    assertThat(admits(adding("x"))).isFalse();
+    assertThat(admits(Updates.ofAnotherKey("x"))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 1", "false, true, 0", "true, false, 0"})
+  void when_memory_gets_tight_an_update_of_any_zone_has_them_go(
+      boolean isTight, boolean areStillKept, int loaded) throws Exception {
+    zone.onLoad(loads::incrementAndGet);
+    admittedAtOtherNames(10);
+    zone.keepsVersions(areStillKept);
+    if (isTight) {
+      zone.memoryGetsTight();
+    }
+    Update elsewhere = new Update(Name.fromString("other.invalid."));
+    now.addAndGet(KeptVersions.SWEEP_EVERY.toNanos());
+
+    assertThat(admits(Updates.read(Updates.signed(elsewhere)))).isTrue();
+
+    assertThat(loads).hasValue(loaded);
+  }
+
+  /** One lot each. */
+  private int admittedAtOtherNames(int tries) throws Exception {
+    int times = 0;
+    while (times < tries && admits(addingAndDeleting("n" + times, 1_000))) {
+      times++;
+    }
+    return times;
   }
 
   /** How often in a row, of so many tries. */

@@ -31,6 +31,7 @@ final class Soa implements NamedZones {
   private volatile Optional<Runnable> onLoad = Optional.empty();
   private boolean isQueried;
   private boolean isReadForLong;
+  private boolean isMemoryTight;
   private int waitsForQueries;
   private int transfers;
   private int questions;
@@ -144,6 +145,15 @@ final class Soa implements NamedZones {
   }
 
   @Override
+  public boolean isMemoryTight() {
+    return isMemoryTight;
+  }
+
+  void memoryGetsTight() {
+    isMemoryTight = true;
+  }
+
+  @Override
   public void loadAnew(Name zone, Runnable then) throws IOException {
     onLoad.orElseThrow(() -> new IOException("it is not loaded anew")).run();
     then.run();
@@ -151,6 +161,11 @@ final class Soa implements NamedZones {
 
   void keepsVersions(boolean does) {
     withVersions = does ? Optional.of(_ -> true) : Optional.empty();
+  }
+
+  /** Those of its SOA record would be drawn now and then. */
+  void keepsVersionsBelowTheApex() {
+    withVersions = Optional.of(name -> !name.equals(NamedFixture.ZONE));
   }
 
   void keepsVersionsOf(String name) {

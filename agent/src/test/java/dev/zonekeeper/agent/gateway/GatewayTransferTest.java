@@ -30,6 +30,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Opcode;
@@ -381,13 +383,14 @@ class GatewayTransferTest {
     }
   }
 
-  @Test
-  void aSlowTransferOfAZoneThatChangesMuchIsEndedWhenMemoryGetsTight() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {Rcode.NOERROR, Rcode.REFUSED})
+  void aSlowTransferOfAZoneThatChangesMuchIsEndedWhenMemoryGetsTight(int rcode) throws Exception {
     Member leader = scene.leader(patient());
     Semaphore parts = new Semaphore(1);
     leader.named.does((message, exchange) -> {
       if (Wire.parse(message).getHeader().getOpcode() == Opcode.UPDATE) {
-        exchange.answer(Wire.noError(message));
+        exchange.answer(Wire.withRcode(Wire.noError(message), rcode));
         return;
       }
       exchange.part(answer(message, soa(5), address("a")));

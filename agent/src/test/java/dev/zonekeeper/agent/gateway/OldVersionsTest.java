@@ -34,6 +34,15 @@ class OldVersionsTest implements OldVersions.Transfer {
   }
 
   @Test
+  void updatesThatAreTakenBackLeaveVersionsToo() {
+    versions.refused(ZONE, adding(500));
+    assertThat(ended).isZero();
+
+    versions.refused(ZONE, adding(1));
+    assertThat(ended).isOne();
+  }
+
+  @Test
   void oneOfAZoneThatHasLostFewNamesSinceItBeganHoweverFastItIsRead() {
     waited = Duration.ZERO;
     namesEmptied += 10_000;
