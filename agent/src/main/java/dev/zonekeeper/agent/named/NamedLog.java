@@ -109,7 +109,8 @@ public final class NamedLog {
   /** Of a request; or of a record whose target has no address, at each loading of its zone. */
   private static final Pattern OF_A_CLIENT =
       Pattern.compile(
-          "client |zone \\S+: \\S+/(MX|NS|SRV) '|.* (non-terminal wildcard|\\(check-names\\) ?)$");
+          "client |error updating '|zone \\S+: \\S+/(MX|NS|SRV) '"
+              + "|.* (non-terminal wildcard|\\(check-names\\) ?)$");
 
   private static final String TRANSFERS_IN = "xfer-in";
 

@@ -73,7 +73,8 @@ class NamedLogTest {
   @ValueSource(
       strings = {
         "zone t.test/IN: a.t.test/NS: a_b.test: bad name (check-names) ",
-        "zone t.test/IN: a_b.t.test/A: bad owner name (check-names)"
+        "zone t.test/IN: a_b.t.test/A: bad owner name (check-names)",
+        "error updating 'a.t.test/A' in 't.test/IN' (zone): too many records (must not exceed 100)"
       })
   void anybodyCanHaveItComplainOfAName(String text) {
     assertThat(NamedLog.parse("general: error: " + text).isOfAClient()).isTrue();
