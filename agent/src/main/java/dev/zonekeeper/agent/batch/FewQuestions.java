@@ -135,8 +135,8 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
-  public boolean isMemoryTight() {
-    return zones.isMemoryTight();
+  public double memoryTaken() {
+    return zones.memoryTaken();
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -34,12 +35,13 @@ import org.xbill.DNS.Type;
  * <p>Glue that nobody knows of would let them pile up for good, as it goes only with the next
  * update that is applied. So from one that is taken back until then all names count as referred to.
  *
- * <p>They take memory, too, for which the largest zone would be blamed. So those of all names of a
- * zone are bounded by its size, which is also what it costs to be rid of them.
+ * <p>They take memory, too, for which the largest zone would be blamed. Counts are often far too
+ * high, so a zone is rid of its versions for that reason only if memory has really grown.
  *
- * <p>Only a look tells how many changes an update makes, so they are counted by lot. The versions
- * go with the references, or else when the zone is loaded anew. For each zone to be used by one
- * thread at a time.
+ * <p>Only a look tells how many changes an update makes, so they are counted by lot. A read that
+ * begins during an update keeps too few of it to matter: see {@link LargeChanges#MOST_AT_A_NAME}.
+ * The versions go with the references, or else when the zone is loaded anew. For each zone to be
+ * used by one thread at a time.
  */
 final class KeptVersions {
   private static final Logger LOG = LoggerFactory.getLogger(KeptVersions.class);
@@ -57,19 +59,16 @@ final class KeptVersions {
   static final int ONE_IN = 2_000;
 
   /**
-   * While memory is tight a zone may have a version for so many of its octets, and one lot in any
-   * case. It is about what one of a full RRset of addresses takes.
+   * A zone may have a version for so many of its octets, and one lot in any case: to be rid of them
+   * costs the more the larger it is. One of a full RRset of addresses takes about so many.
    */
   static final int OCTETS_OF_ONE = 2_048;
 
-  /** Otherwise so many times as many. */
-  static final int WITH_MEMORY_TO_SPARE = 100;
+  /** And any number until named has so much more of all memory than it had since they began. */
+  static final double GROWTH = 1 / 16.0;
 
-  /** So often it is seen to that no zone keeps too many to which no update comes. */
+  /** So often, with an update of any zone, all are looked at for their memory. */
   static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
-
-  /** In less time named makes too few versions to matter. */
-  static final Duration LONG = Duration.ofMillis(20);
 
   /** So many times as long as it took a zone is not loaded anew again: it stands still for that. */
   private static final int REST = 3;
@@ -83,11 +82,13 @@ final class KeptVersions {
      */
     private final Set<Name> keysBeyondMost = new HashSet<>();
 
-    /** Those that have added to it when it took too much memory. */
+    /** Those that have added to it when it took too much memory: they wait after a refusal. */
     private final Set<Name> keysBeyondMemory = ConcurrentHashMap.newKeySet();
 
-    /** Of all names. */
-    private final AtomicLong all = new AtomicLong();
+    /** Of all names, but for those that only reads keep. */
+    private final AtomicLong lasting = new AtomicLong();
+
+    private final DoubleAccumulator leastMemory = new DoubleAccumulator(Math::min, 1);
 
     /** By the updates that were admitted last, at most. */
     private volatile long passed;
@@ -97,7 +98,6 @@ final class KeptVersions {
     }
 
     synchronized void add(Name key, Name name, int lots) {
-      all.addAndGet((long) lots * ONE_IN);
       int place = placeOf(name);
       drawn[place] = (byte) Math.min(drawn[place] + lots, Byte.MAX_VALUE);
       if (at(name) > MOST) {
@@ -133,9 +133,6 @@ final class KeptVersions {
   private final LongSupplier nanoTime;
   private final Map<Name, Pile> piles = new ConcurrentHashMap<>();
 
-  /** By zone: at which names the changes of those that were admitted last are counted. */
-  private final Map<Name, Predicate<Name>> counted = new ConcurrentHashMap<>();
-
   private final Set<Name> lastWasTakenBack = ConcurrentHashMap.newKeySet();
   private final Set<Name> loading = ConcurrentHashMap.newKeySet();
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
@@ -159,15 +156,14 @@ final class KeptVersions {
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();
     sweepIfDue(arrived);
-    counted.remove(zone);
-    boolean areAllKept = lastWasTakenBack.contains(zone);
+    boolean areAllKept = false;
     if (zones.isBeingRead(zone)) {
       if (fit(updates, _ -> true, arrived)) {
         return true;
       }
-      areAllKept |= !zones.awaitReads(zone); // later ones hold the present version, and no other
+      areAllKept = !zones.awaitReads(zone); // later ones hold the present version, and no other
     }
-    Optional<Predicate<Name>> kept = areAllKept ? Optional.of(_ -> true) : zones.withVersions(zone);
+    Optional<Predicate<Name>> kept = areAllKept ? Optional.of(_ -> true) : lasting(zone);
     if (kept.isEmpty()) {
       piles.remove(zone);
       return true;
@@ -190,37 +186,17 @@ final class KeptVersions {
     List<Changes> all = updates.stream().map(one -> Changes.of(one, kept, ofAName)).toList();
     Pile pile = piles.get(zone);
     if (pile != null) {
-      if (pile.keysBeyondMemory.contains(writer.key())
+      if ((pile.keysBeyondMemory.contains(writer.key()) && lastWasTakenBack.contains(zone))
           || (passTooMany(all, pile) && !isLessThanFeared(all, pile, arrived))) {
         return false;
       }
       pile.passed = passed(all, pile);
     }
     count(writer, all);
-    counted.put(zone, kept);
     if (kept.test(zone)) {
       add(writer, zone, 2 + lot()); // its SOA record
     }
     return true;
-  }
-
-  /**
-   * named is through with those that were admitted last. A query or transfer that has begun
-   * meanwhile keeps their versions, and no look can tell any more how many they are.
-   *
-   * @param took for how long named had them
-   */
-  void areOver(List<ClientUpdate> updates, Duration took) {
-    Writer writer = Writer.of(updates.getFirst());
-    Name zone = writer.zone();
-    Predicate<Name> others = counted.getOrDefault(zone, _ -> false).negate();
-    counted.remove(zone);
-    if (took.compareTo(LONG) >= 0 && zones.isBeingRead(zone)) {
-      for (ClientUpdate update : updates) {
-        only(others, UpdateExtent.mostOfEach(update.message()))
-            .forEach((name, most) -> add(writer, name, most));
-      }
-    }
   }
 
   /** As how many records it counts to pass the versions for those that were admitted last. */
@@ -330,7 +306,9 @@ final class KeptVersions {
     ask(all, lots.stream().map(its -> List.copyOf(its.keySet())).toList());
     for (int i = 0; i < all.size(); i++) {
       Map<Name, Integer> most = all.get(i).most;
-      lots.get(i).forEach((name, lot) -> add(writer, name, most.get(name) + lot));
+      for (var lot : lots.get(i).entrySet()) {
+        add(writer, lot.getKey(), most.get(lot.getKey()) + lot.getValue());
+      }
     }
   }
 
@@ -338,20 +316,31 @@ final class KeptVersions {
     return ThreadLocalRandom.current().nextInt(ONE_IN);
   }
 
-  private void add(Writer writer, Name name, int changesAndLot) {
-    if (changesAndLot >= ONE_IN) {
-      Pile pile = piles.computeIfAbsent(writer.zone(), _ -> new Pile());
-      pile.add(writer.key(), name, changesAndLot / ONE_IN);
-      if (takesTooMuch(writer.zone(), pile)) {
-        pile.keysBeyondMemory.add(writer.key());
+  private void add(Writer writer, Name name, int changesAndLot)
+      throws IOException, InterruptedException {
+    Name zone = writer.zone();
+    int lots = changesAndLot / ONE_IN;
+    if (lots > 0) {
+      Pile pile = piles.computeIfAbsent(zone, _ -> new Pile());
+      pile.add(writer.key(), name, lots);
+      if (lasting(zone).filter(names -> names.test(name)).isPresent()) {
+        pile.lasting.addAndGet((long) lots * ONE_IN);
+        if (takesTooMuch(zone, pile, zones.memoryTaken())) {
+          pile.keysBeyondMemory.add(writer.key());
+        }
       }
     }
   }
 
-  private boolean takesTooMuch(Name zone, Pile pile) {
-    long all = pile.all.get();
-    long most = Math.max(ONE_IN, zones.octets(zone) / OCTETS_OF_ONE);
-    return all > most && (all > WITH_MEMORY_TO_SPARE * most || zones.isMemoryTight());
+  /** The names whose versions may outlast the zone's reads; empty if there is none. */
+  private Optional<Predicate<Name>> lasting(Name zone) throws IOException, InterruptedException {
+    return lastWasTakenBack.contains(zone) ? Optional.of(_ -> true) : zones.withVersions(zone);
+  }
+
+  private boolean takesTooMuch(Name zone, Pile pile, double memory) {
+    pile.leastMemory.accumulate(memory);
+    return memory - pile.leastMemory.get() > GROWTH
+        && pile.lasting.get() > Math.max(ONE_IN, zones.octets(zone) / OCTETS_OF_ONE);
   }
 
   private void sweepIfDue(long now) {
@@ -363,19 +352,15 @@ final class KeptVersions {
     }
   }
 
-  /** One at a time: memory may be enough then. Reads let go by themselves. */
   private void sweep() {
-    if (!loading.isEmpty() || !zones.isMemoryTight()) {
-      return;
-    }
+    double memory = zones.memoryTaken();
     try {
       for (var pile : piles.entrySet()) {
         Name zone = pile.getKey();
-        if (takesTooMuch(zone, pile.getValue())
-            && (lastWasTakenBack.contains(zone) || zones.withVersions(zone).isPresent())
+        if (takesTooMuch(zone, pile.getValue(), memory)
+            && lasting(zone).isPresent()
             && zones.soa(zone).isPresent()) {
           loadAnew(zone);
-          return;
         }
       }
     } catch (IOException e) {

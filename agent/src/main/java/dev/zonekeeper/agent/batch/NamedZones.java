@@ -51,8 +51,8 @@ public interface NamedZones {
    */
   boolean awaitReads(Name zone) throws InterruptedException;
 
-  /** Whether named is near to having so much memory that zones are full. */
-  boolean isMemoryTight();
+  /** The part of all memory that named has, 0 to 1. */
+  double memoryTaken();
 
   /**
    * Blocks until named has loaded the zone anew, without those versions.

@@ -245,8 +245,6 @@ final class Safeguards {
       versions.mayBeTakenBack(zone);
       doubts.whenOver(message, () -> rollbacks.mayBeTakenBack(updates, begun));
       throw e;
-    } finally {
-      versions.areOver(updates, Duration.ofNanos(nanoTime.getAsLong() - begun));
     }
   }
 

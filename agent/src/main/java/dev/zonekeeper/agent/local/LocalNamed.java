@@ -213,8 +213,8 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
-  public boolean isMemoryTight() {
-    return Growth.hasTightMemory(server);
+  public double memoryTaken() {
+    return Growth.memoryTaken(server);
   }
 
   @Override

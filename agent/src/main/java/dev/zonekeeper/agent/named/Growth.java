@@ -63,7 +63,7 @@ public final class Growth {
    */
   public static Growth of(
       NameServer server, ZoneFiles files, Path data, Supplier<Set<Name>> zones) {
-    return new Growth(files, zones, () -> memoryTaken(server.pid()), () -> left(data));
+    return new Growth(files, zones, () -> memoryTaken(server), () -> left(data));
   }
 
   /** Whether the zone may take no more records now. */
@@ -74,11 +74,6 @@ public final class Growth {
   /** Whether named is near to having so much memory that zones are full. */
   public boolean isMemoryTight() {
     return memoryTaken.getAsDouble() > TIGHT;
-  }
-
-  /** The same of any named. */
-  public static boolean hasTightMemory(NameServer server) {
-    return memoryTaken(server.pid()) > TIGHT;
   }
 
   /** Looks until interrupted. */
@@ -98,7 +93,9 @@ public final class Growth {
             : Set.of();
   }
 
-  private static double memoryTaken(OptionalLong pid) {
+  /** The part of all memory that a named has, 0 to 1; 0 if it does not run. */
+  public static double memoryTaken(NameServer server) {
+    OptionalLong pid = server.pid();
     return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
             && pid.isPresent()
         ? (double) resident(pid.getAsLong()) / machine.getTotalMemorySize() // or the container's

@@ -244,8 +244,8 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public boolean isMemoryTight() {
-    return false;
+  public double memoryTaken() {
+    return 0;
   }
 
   @Override

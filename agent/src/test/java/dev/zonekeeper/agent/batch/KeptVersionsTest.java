@@ -22,7 +22,6 @@ import org.xbill.DNS.Update;
 class KeptVersionsTest {
   private final Soa zone = new Soa();
   private final AtomicLong now = new AtomicLong();
-  private final AtomicInteger loads = new AtomicInteger();
   private final KeptVersions versions =
       new KeptVersions(zone, new ZoneLooks(zone, now::get), Runnable::run, now::get);
 
@@ -110,23 +109,6 @@ class KeptVersionsTest {
   }
 
   @Test
-  void a_long_update_counts_once_also_if_the_zone_is_read_only_since_it_began() throws Exception {
-    zone.keepsVersions(false);
-    admits(heavy);
-    zone.isQueried(true);
-    versions.areOver(List.of(heavy), KeptVersions.LONG.minusNanos(1));
-    assertThat(versions.at(NamedFixture.ZONE, Updates.name("x"))).isZero();
-
-    versions.areOver(List.of(heavy), KeptVersions.LONG);
-    long first = versions.at(NamedFixture.ZONE, Updates.name("x"));
-    admits(heavy);
-    versions.areOver(List.of(heavy), KeptVersions.LONG);
-
-    assertThat(first).isGreaterThanOrEqualTo(2_000);
-    assertThat(versions.at(NamedFixture.ZONE, Updates.name("x"))).isEqualTo(first + 2_000);
-  }
-
-  @Test
   void meanwhile_other_names_and_small_changes_go_on() throws Exception {
     admitted(heavy, 100);
 
@@ -199,57 +181,85 @@ class KeptVersionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 0, 101", "true, 0, 2", "true, 40960000, 11"})
-  void those_of_all_names_are_bounded_by_the_size_of_the_zone_and_by_memory(
-      boolean isTight, long octets, int lots) throws Exception {
+  @CsvSource({
+    "0, 2, 0.07, 1",
+    "0, 1, 0.07, 0",
+    "40960000, 11, 0.07, 1",
+    "40960000, 9, 0.07, 0",
+    "0, 200, 0.06, 0"
+  })
+  void those_of_all_names_go_if_they_are_many_for_their_zone_and_memory_has_grown(
+      long octets, int lots, double growth, int loaded) throws Exception {
     zone.keepsVersionsBelowTheApex();
     zone.hasOctets(octets);
-    zone.onLoad(loads::incrementAndGet);
-    if (isTight) {
-      zone.memoryGetsTight();
-    }
+    zone.takesMemory(0.4);
+    pileUp(lots);
 
-    assertThat(admittedAtOtherNames(200)).isEqualTo(lots);
+    zone.takesMemory(0.4 + growth);
 
-    assertThat(loads).hasValue(1);
-    assertThat(admits(heavy)).isTrue();
+    assertThat(loadsByASweep()).isEqualTo(loaded);
   }
 
   @Test
-  void until_they_are_gone_only_the_key_that_went_beyond_waits() throws Exception {
-    zone.keepsVersionsBelowTheApex();
-    zone.memoryGetsTight();
-    admittedAtOtherNames(200);
+  void it_has_grown_from_the_least_that_it_was_meanwhile() throws Exception {
+    zone.takesMemory(0.4);
+    pileUp(10);
+    zone.takesMemory(0.3);
+    assertThat(loadsByASweep()).isZero();
+
+    zone.takesMemory(0.4);
+
+    assertThat(loadsByASweep()).isOne();
+  }
+
+  @Test
+  void no_zone_is_loaded_for_those_that_are_gone() throws Exception {
+    pileUp(10);
+    zone.keepsVersions(false);
+    zone.takesMemory(0.4);
+
+    assertThat(loadsByASweep()).isZero();
+  }
+
+  /** Anybody can ask for both. */
+  @Test
+  void nor_for_those_that_queries_have_kept_beside_some_glue() throws Exception {
+    zone.keepsVersionsOf("glue");
+    admits(addingAndDeleting("glue", 1_000));
+    zone.isQueried(true);
+    pileUp(10);
+
+    zone.takesMemory(0.4);
+
+    assertThat(loadsByASweep()).isZero();
+  }
+
+  @Test
+  void until_they_are_gone_the_key_that_goes_on_waits_but_only_after_a_refusal() throws Exception {
+    pileUp(10);
+    zone.takesMemory(0.4);
+    admits(heavy);
+    assertThat(admits(adding("x"))).isTrue();
+
+    versions.mayBeTakenBack(NamedFixture.ZONE);
 
     assertThat(admits(adding("x"))).isFalse();
     assertThat(admits(Updates.ofAnotherKey("x"))).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({"true, true, 1", "false, true, 0", "true, false, 0"})
-  void when_memory_gets_tight_an_update_of_any_zone_has_them_go(
-      boolean isTight, boolean areStillKept, int loaded) throws Exception {
-    zone.onLoad(loads::incrementAndGet);
-    admittedAtOtherNames(10);
-    zone.keepsVersions(areStillKept);
-    if (isTight) {
-      zone.memoryGetsTight();
+  /** Each at another name. */
+  private void pileUp(int lots) throws Exception {
+    for (int i = 0; i < lots; i++) {
+      assertThat(admits(addingAndDeleting("n" + i, 1_000))).isTrue();
     }
-    Update elsewhere = new Update(Name.fromString("other.invalid."));
-    now.addAndGet(KeptVersions.SWEEP_EVERY.toNanos());
-
-    assertThat(admits(Updates.read(Updates.signed(elsewhere)))).isTrue();
-
-    assertThat(loads).hasValue(loaded);
   }
 
-  /** One lot each. */
-  private int admittedAtOtherNames(int tries) throws Exception {
-    int times = 0;
-    while (times < tries && admits(addingAndDeleting("n" + times, 1_000))) {
-      times++;
-    }
-    return times;
+  private int loadsByASweep() throws Exception {
+    AtomicInteger loads = new AtomicInteger();
+    zone.onLoad(loads::incrementAndGet);
+    now.addAndGet(KeptVersions.SWEEP_EVERY.toNanos());
+    admits(Updates.read(Updates.signed(new Update(Name.fromString("other.invalid.")))));
+    return loads.get();
   }
 
   /** How often in a row, of so many tries. */

@@ -128,16 +128,6 @@ class RollbacksTest {
     await().until(() -> isHeld(deletion));
   }
 
-  @Test
-  void a_query_that_comes_while_named_works_keeps_the_versions_of_that_update() throws Exception {
-    ClientUpdate piling = Updates.read(Updates.addingAndDeleting("x", 1_000));
-    zone.isQueried(true);
-
-    send(piling, Rcode.NOERROR, LONG);
-
-    assertThat(safeguards.versionsPassedBy(piling.zone(), piling.message())).isPositive();
-  }
-
   /** Glue that nobody knows of may keep them. */
   @Test
   void versions_are_counted_from_one_that_is_taken_back_until_one_is_applied() throws Exception {

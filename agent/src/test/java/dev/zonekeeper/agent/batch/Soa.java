@@ -31,7 +31,7 @@ final class Soa implements NamedZones {
   private volatile Optional<Runnable> onLoad = Optional.empty();
   private boolean isQueried;
   private boolean isReadForLong;
-  private boolean isMemoryTight;
+  private double memory;
   private int waitsForQueries;
   private int transfers;
   private int questions;
@@ -145,12 +145,12 @@ final class Soa implements NamedZones {
   }
 
   @Override
-  public boolean isMemoryTight() {
-    return isMemoryTight;
+  public double memoryTaken() {
+    return memory;
   }
 
-  void memoryGetsTight() {
-    isMemoryTight = true;
+  void takesMemory(double part) {
+    memory = part;
   }
 
   @Override
