@@ -140,8 +140,8 @@ final class FewQuestions implements NamedZones {
   }
 
   @Override
-  public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
-    zones.loadAnew(zone, then);
+  public Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
+    return zones.loadAnew(zone, then);
   }
 
   @Override

@@ -70,9 +70,6 @@ final class KeptVersions {
   /** So often, with an update of any zone, all are looked at for their memory. */
   static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
 
-  /** So many times as long as it took a zone is not loaded anew again: it stands still for that. */
-  private static final int REST = 3;
-
   /** Names share counts: there may be any number of them. */
   private static final class Pile {
     private final byte[] drawn = new byte[4_096];
@@ -130,19 +127,17 @@ final class KeptVersions {
   private final NamedZones zones;
   private final ZoneLooks looks;
   private final Executor background;
-  private final LongSupplier nanoTime;
+  private final ReloadTurns reloads;
   private final Map<Name, Pile> piles = new ConcurrentHashMap<>();
 
   private final Set<Name> lastWasTakenBack = ConcurrentHashMap.newKeySet();
-  private final Set<Name> loading = ConcurrentHashMap.newKeySet();
-  private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
   private final AtomicLong sweptAt;
 
   KeptVersions(NamedZones zones, ZoneLooks looks, Executor background, LongSupplier nanoTime) {
     this.background = background;
     this.zones = zones;
     this.looks = looks;
-    this.nanoTime = nanoTime;
+    this.reloads = new ReloadTurns(zones, background, nanoTime);
     this.sweptAt = new AtomicLong(nanoTime.getAsLong());
   }
 
@@ -172,7 +167,7 @@ final class KeptVersions {
       return true;
     }
     if (updates.size() == 1) {
-      loadAnew(zone);
+      loadAnew(Writer.of(updates.getFirst()));
     }
     return false;
   }
@@ -360,7 +355,7 @@ final class KeptVersions {
         if (takesTooMuch(zone, pile.getValue(), memory)
             && lasting(zone).isPresent()
             && zones.soa(zone).isPresent()) {
-          loadAnew(zone);
+          loadAnew(new Writer(Name.root, zone)); // for no key
         }
       }
     } catch (IOException e) {
@@ -394,25 +389,10 @@ final class KeptVersions {
     told.forEach(name -> one.most.merge(name, seen.get(name), Math::min));
   }
 
-  private void loadAnew(Name zone) {
-    long begun = nanoTime.getAsLong();
-    restsUntil.values().removeIf(until -> until - begun <= 0);
-    if (restsUntil.containsKey(zone) || !loading.add(zone)) {
-      return;
-    }
-    background.execute(() -> {
-      try {
-        zones.loadAnew(zone, () -> piles.remove(zone));
-        LOG.info("zone {}: loaded anew, as named kept too many versions of its names", zone);
-      } catch (IOException e) {
-        LOG.info("zone {}: named keeps its versions for now: {}", zone, e.getMessage());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } finally {
-        long ended = nanoTime.getAsLong();
-        restsUntil.put(zone, ended + REST * (ended - begun));
-        loading.remove(zone);
-      }
-    });
+  private void loadAnew(Writer writer) {
+    Name zone = writer.zone();
+    Pile pile = piles.get(zone);
+    reloads.ask(
+        writer, () -> pile != null && pile.equals(piles.get(zone)), () -> piles.remove(zone));
   }
 }

@@ -58,8 +58,9 @@ public interface NamedZones {
    * Blocks until named has loaded the zone anew, without those versions.
    *
    * @param then run before the zone's next update
+   * @return how long that took, without the wait for its turn
    */
-  void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException;
+  Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException;
 
   /**
    * Hands over all that a zone has, in the messages of an AXFR.

@@ -218,8 +218,8 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
-  public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
-    new Reloads(server, files).loadAnew(zone, then);
+  public Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
+    return new Reloads(server, files).loadAnew(zone, then);
   }
 
   @Override

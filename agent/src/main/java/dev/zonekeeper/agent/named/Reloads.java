@@ -42,10 +42,12 @@ public final class Reloads {
    * stands still} for that.
    *
    * @param then run when it is loaded, before the next update
+   * @return how long it took from its turn
    * @throws IOException it has not come to that, as at a named that is not its primary
    */
-  public void loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
+  public Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     try (var _ = server.pauses().ofNoOther()) {
+      long begun = System.nanoTime();
       if (!server.takesUpdates(zone, FOR_ANSWERS)) { // this member may have stepped down meanwhile
         throw new IOException("named takes no updates of zone " + zone);
       }
@@ -56,6 +58,7 @@ public final class Reloads {
             ofWritten(zone, files.loadTimes().anew(zone));
             then.run();
           });
+      return Duration.ofNanos(System.nanoTime() - begun);
     }
   }
 

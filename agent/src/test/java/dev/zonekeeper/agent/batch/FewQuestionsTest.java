@@ -249,7 +249,9 @@ class FewQuestionsTest extends WithBatches implements NamedZones {
   }
 
   @Override
-  public void loadAnew(Name zone, Runnable then) {}
+  public Duration loadAnew(Name zone, Runnable then) {
+    return Duration.ZERO;
+  }
 
   @Override
   public long octets(Name zone) {

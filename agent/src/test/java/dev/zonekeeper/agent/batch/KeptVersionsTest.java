@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,7 +69,7 @@ class KeptVersionsTest {
 
   @Test
   void or_when_the_zone_is_loaded_anew_which_then_has_a_rest() throws Exception {
-    zone.onLoad(() -> now.addAndGet(100));
+    zone.onLoad(Duration.ofNanos(100), () -> {});
     assertThat(admitted(heavy, 100)).isEqualTo(6);
     assertThat(admitted(heavy, 100)).isEqualTo(6);
 
@@ -256,7 +257,7 @@ class KeptVersionsTest {
 
   private int loadsByASweep() throws Exception {
     AtomicInteger loads = new AtomicInteger();
-    zone.onLoad(loads::incrementAndGet);
+    zone.onLoad(Duration.ZERO, loads::incrementAndGet);
     now.addAndGet(KeptVersions.SWEEP_EVERY.toNanos());
     admits(Updates.read(Updates.signed(new Update(Name.fromString("other.invalid.")))));
     return loads.get();

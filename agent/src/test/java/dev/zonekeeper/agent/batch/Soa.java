@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.batch;
 
 import dev.zonekeeper.agent.named.NamedFixture;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,6 +30,7 @@ final class Soa implements NamedZones {
   private boolean hasLongRecords;
   private Optional<Predicate<Name>> withVersions = Optional.empty();
   private volatile Optional<Runnable> onLoad = Optional.empty();
+  private volatile Duration loading = Duration.ZERO;
   private boolean isQueried;
   private boolean isReadForLong;
   private double memory;
@@ -154,9 +156,10 @@ final class Soa implements NamedZones {
   }
 
   @Override
-  public void loadAnew(Name zone, Runnable then) throws IOException {
+  public Duration loadAnew(Name zone, Runnable then) throws IOException {
     onLoad.orElseThrow(() -> new IOException("it is not loaded anew")).run();
     then.run();
+    return loading;
   }
 
   void keepsVersions(boolean does) {
@@ -173,7 +176,8 @@ final class Soa implements NamedZones {
   }
 
   /** From now on it can be loaded anew. */
-  void onLoad(Runnable action) {
+  void onLoad(Duration takes, Runnable action) {
+    loading = takes;
     onLoad = Optional.of(action);
   }
 
