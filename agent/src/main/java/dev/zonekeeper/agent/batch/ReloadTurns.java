@@ -16,7 +16,8 @@ import org.xbill.DNS.Name;
 
 /**
  * Has zones loaded anew in the background, to be rid of their {@link KeptVersions}. That is done
- * for one after the other while updates wait, so each key has one zone in that line. Thread-safe.
+ * for one after the other while updates wait, so each key has one zone in that line, and each zone
+ * is in it once. Thread-safe.
  */
 final class ReloadTurns {
   private static final Logger LOG = LoggerFactory.getLogger(ReloadTurns.class);
@@ -29,6 +30,7 @@ final class ReloadTurns {
   private final LongSupplier nanoTime;
   private final Set<Writer> asking = ConcurrentHashMap.newKeySet();
   private final Map<Name, Lock> ofKeys = new ConcurrentHashMap<>();
+  private final Map<Name, Lock> ofZones = new ConcurrentHashMap<>();
   private final Map<Name, Long> restsUntil = new ConcurrentHashMap<>();
 
   ReloadTurns(NamedZones zones, Executor background, LongSupplier nanoTime) {
@@ -44,23 +46,35 @@ final class ReloadTurns {
    * @param then run when it is loaded, before its next update
    */
   void ask(Writer writer, BooleanSupplier isStillDue, Runnable then) {
-    long now = nanoTime.getAsLong();
-    restsUntil.values().removeIf(until -> until - now <= 0);
-    if (restsUntil.containsKey(writer.zone()) || !asking.add(writer)) {
+    Name zone = writer.zone();
+    if (rests(zone) || !asking.add(writer)) {
       return;
     }
     background.execute(() -> {
-      Lock turn = ofKeys.computeIfAbsent(writer.key(), _ -> new ReentrantLock(true));
-      turn.lock();
+      Lock ofKey = take(ofKeys, writer.key());
+      Lock ofZone = take(ofZones, zone);
       try {
-        if (isStillDue.getAsBoolean()) {
-          load(writer.zone(), then);
+        if (!rests(zone) && isStillDue.getAsBoolean()) {
+          load(zone, then);
         }
       } finally {
-        turn.unlock();
+        ofZone.unlock();
+        ofKey.unlock();
         asking.remove(writer);
       }
     });
+  }
+
+  private static Lock take(Map<Name, Lock> turns, Name name) {
+    Lock turn = turns.computeIfAbsent(name, _ -> new ReentrantLock(true));
+    turn.lock();
+    return turn;
+  }
+
+  private boolean rests(Name zone) {
+    long now = nanoTime.getAsLong();
+    restsUntil.values().removeIf(until -> until - now <= 0);
+    return restsUntil.containsKey(zone);
   }
 
   private void load(Name zone, Runnable then) {

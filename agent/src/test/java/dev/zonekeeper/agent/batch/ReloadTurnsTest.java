@@ -36,6 +36,24 @@ class ReloadTurnsTest {
   }
 
   @Test
+  void a_zone_that_several_keys_ask_for_is_loaded_once_and_rests() {
+    Semaphore line = new Semaphore(0);
+    zones.onLoad(Duration.ofSeconds(1), line::acquireUninterruptibly);
+    List<Thread> threads = new ArrayList<>();
+    ReloadTurns turns =
+        new ReloadTurns(zones, task -> threads.add(Thread.startVirtualThread(task)), now::get);
+    for (int i = 0; i < 8; i++) {
+      turns.ask(writer("key" + i, "zone"), () -> true, loaded::incrementAndGet);
+    }
+    await().until(() -> threads.stream().allMatch(one -> one.getState() == Thread.State.WAITING));
+
+    line.release(8);
+
+    await().until(() -> threads.stream().noneMatch(Thread::isAlive));
+    assertThat(loaded).hasValue(1);
+  }
+
+  @Test
   void the_time_in_that_line_adds_nothing_to_the_rest() {
     zones.onLoad(Duration.ofNanos(100), () -> now.addAndGet(1_000_000));
     ReloadTurns turns = new ReloadTurns(zones, Runnable::run, now::get);
