@@ -149,7 +149,8 @@ public final class Gateway {
             settings,
             counters,
             nanoTime);
-    this.oldVersions = new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits());
+    this.oldVersions =
+        new OldVersions(isMemoryTight, commits::namesEmptied, counters.limits(), nanoTime);
     this.transfers =
         new TransferPath(
             toAsk,
@@ -313,6 +314,7 @@ public final class Gateway {
         && leadership.now() instanceof Leadership.Here // others have disks of their own
         && isFull.test(update.name())) {
       counters.limits().reached(AtLimit.Limit.GROWTH, () -> "zone " + update.name());
+      oldVersions.makeRoom();
       refuse(message, exchange, Rcode.REFUSED, ExtendedError.PROHIBITED, FULL);
       return;
     }

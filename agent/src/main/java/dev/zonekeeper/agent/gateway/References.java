@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -64,6 +65,7 @@ public final class References {
   private final Map<Name, Glue> glue = new ConcurrentHashMap<>();
   private final Map<Name, Integer> transfers = new ConcurrentHashMap<>();
   private final Map<Name, Long> brokenOffAt = new ConcurrentHashMap<>();
+  private final Map<Name, Long> timesLoadedAnew = new ConcurrentHashMap<>();
 
   /**
    * Makes it.
@@ -142,6 +144,17 @@ public final class References {
 
   private static int bitOf(Name name) {
     return Math.floorMod(new NameKey(name).hashCode(), BITS);
+  }
+
+  /** named has loaded that zone anew: transfers that have begun refer to the old copy. */
+  public void isLoadedAnew(Name zone) {
+    timesLoadedAnew.merge(zone, 1L, Long::sum);
+  }
+
+  /** Tells, whenever it is asked, whether that has come to pass since this call. */
+  public BooleanSupplier isLoadedAnewFromNowOn(Name zone) {
+    long before = timesLoadedAnew.getOrDefault(zone, 0L);
+    return () -> timesLoadedAnew.getOrDefault(zone, 0L) != before;
   }
 
   void transferBegins(Name zone) {

@@ -122,6 +122,8 @@ final class TransferPath {
                   return relay(named, relay);
                 }
               }
+              BooleanSupplier isLoadedAnew = references.isLoadedAnewFromNowOn(query.name());
+              relay.isOfAnOldCopy = () -> isLoadedAnew.getAsBoolean() || route.changedSince(view);
               try (var turn = turns.take(key);
                   var _ = oldVersions.hold(query.name(), key, relay)) {
                 relay.turn = Optional.of(turn);
@@ -253,6 +255,7 @@ final class TransferPath {
     /** Run when named has granted it, and has more to send than the first message. */
     private Runnable onLong = () -> {};
 
+    private BooleanSupplier isOfAnOldCopy = () -> false;
     private boolean isLong;
     private boolean begun;
     private long waited;
@@ -338,6 +341,11 @@ final class TransferPath {
     public synchronized Duration waited() {
       long now = waitsSince.isPresent() ? nanoTime.getAsLong() - waitsSince.getAsLong() : 0;
       return Duration.ofNanos(waited + now);
+    }
+
+    @Override
+    public boolean isOfAnOldCopy() {
+      return isOfAnOldCopy.getAsBoolean();
     }
 
     @Override

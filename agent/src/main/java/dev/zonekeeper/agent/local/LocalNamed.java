@@ -219,7 +219,13 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   @Override
   public Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
-    return new Reloads(server, files).loadAnew(zone, then);
+    return new Reloads(server, files)
+        .loadAnew(
+            zone,
+            () -> {
+              references.isLoadedAnew(zone);
+              then.run();
+            });
   }
 
   @Override

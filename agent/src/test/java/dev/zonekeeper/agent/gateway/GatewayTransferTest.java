@@ -420,6 +420,42 @@ class GatewayTransferTest {
     assertThatThrownBy(slow::receive).hasMessage("closed by the server");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void soIsOneOfAZoneThatWasLoadedAnewOrHasHadAnotherLeader(boolean isLoaded) throws Exception {
+    Member leader = scene.leader(patient());
+    Semaphore parts = new Semaphore(1);
+    leader.named.does((message, exchange) -> {
+      exchange.part(answer(message, soa(5), address("a")));
+      for (int part = 0; part < 10; part++) {
+        parts.acquire();
+        exchange.part(answer(message, address("b")));
+      }
+    });
+    leader.takesItsTime(Duration.ofSeconds(1));
+    leader.references.isLoadedAnew(ZONE);
+    Client slow = scene.tcp(leader);
+    slow.send(signed(query(1, ZONE, Type.AXFR)));
+    slow.receive();
+    slow.receive();
+    leader.isMemoryTight.set(true);
+    leader.full.add(ZONE);
+    Client writer = scene.tcp(leader);
+    writer.ask(signed(Wire.update(2)));
+    parts.release();
+    slow.receive();
+
+    if (isLoaded) {
+      leader.references.isLoadedAnew(ZONE);
+    } else {
+      leader.leadership.is(new Leadership.Here(1_000));
+    }
+    writer.ask(signed(Wire.update(3)));
+
+    assertThat(leader.heldBack()).contains("old_versions: key " + Scene.KEY.name());
+    assertThatThrownBy(slow::receive).hasMessage("closed by the server");
+  }
+
   /** Or anybody could have the zone loaded anew, and its clients held back. */
   @Test
   void aTransferThatIsRefusedRefersToNoNames() throws Exception {

@@ -15,9 +15,16 @@ import org.xbill.DNS.Update;
 /** Which transfers go on although memory is tight. */
 class OldVersionsTest implements OldVersions.Transfer {
   private long namesEmptied = 70_000;
+  private boolean isTight = true;
+  private int looks;
+  private long now;
+  private long stride = OldVersions.LOOK_EVERY.toNanos();
   private final OldVersions versions =
       new OldVersions(
-          () -> true, _ -> namesEmptied, new GatewayCounters(new SimpleMeterRegistry()).limits());
+          this::isMemoryTight,
+          _ -> namesEmptied,
+          new GatewayCounters(new SimpleMeterRegistry()).limits(),
+          this::nanoTime);
   private final OldVersions.Held held = versions.hold(ZONE, Optional.empty(), this);
   private Duration waited = Duration.ofSeconds(1);
   private int ended;
@@ -68,6 +75,26 @@ class OldVersionsTest implements OldVersions.Transfer {
   }
 
   @Test
+  void memoryMayGetTightLaterAndThroughAnotherZone() {
+    isTight = false;
+    versions.changed(ZONE, adding(501));
+    assertThat(ended).isZero();
+
+    isTight = true;
+    versions.changed(Name.root, adding(1));
+    assertThat(ended).isOne();
+  }
+
+  @Test
+  void notEachUpdateHasItLookedAt() {
+    isTight = false;
+    stride = 0;
+    versions.changed(ZONE, adding(501));
+    versions.changed(ZONE, adding(1));
+    assertThat(looks).isOne();
+  }
+
+  @Test
   void oneWhoseClientKeepsUp() {
     waited = Duration.ofMillis(999);
     versions.changed(ZONE, adding(1_000));
@@ -90,6 +117,21 @@ class OldVersionsTest implements OldVersions.Transfer {
   @Override
   public Duration waited() {
     return waited;
+  }
+
+  private boolean isMemoryTight() {
+    looks++;
+    return isTight;
+  }
+
+  private long nanoTime() {
+    now += stride;
+    return now;
+  }
+
+  @Override
+  public boolean isOfAnOldCopy() {
+    return false;
   }
 
   @Override

@@ -78,6 +78,17 @@ class LocalNamedTest {
   }
 
   @Test
+  void transfersAreToldThatTheirZoneIsLoadedAnew() throws Exception {
+    var isLoaded = local.references().isLoadedAnewFromNowOn(ZONE);
+    var isAnother = local.references().isLoadedAnewFromNowOn(Name.root);
+
+    local.loadAnew(ZONE, () -> {});
+
+    assertThat(isLoaded.getAsBoolean()).isTrue();
+    assertThat(isAnother.getAsBoolean()).isFalse();
+  }
+
+  @Test
   void itsOwnLookBelowADelegationMayHaveNamedKeepVersions() throws Exception {
     Name cut = Name.fromString("cut", ZONE);
     Record server = new NSRecord(cut, DClass.IN, 60, Name.root);
