@@ -316,14 +316,31 @@ final class KeptVersions {
     Name zone = writer.zone();
     int lots = changesAndLot / ONE_IN;
     if (lots > 0) {
-      Pile pile = piles.computeIfAbsent(zone, _ -> new Pile());
-      pile.add(writer.key(), name, lots);
+      piles.computeIfAbsent(zone, _ -> new Pile()).add(writer.key(), name, lots);
       if (lasting(zone).filter(names -> names.test(name)).isPresent()) {
-        pile.lasting.addAndGet((long) lots * ONE_IN);
-        if (takesTooMuch(zone, pile, zones.memoryTaken())) {
-          pile.keysBeyondMemory.add(writer.key());
-        }
+        addLasting(writer, (long) lots * ONE_IN);
       }
+    }
+  }
+
+  /**
+   * Those that were admitted last make copies of {@link LargeRrsets}, each of which may take the
+   * memory of thousands of other versions.
+   *
+   * @param owners of the RRsets
+   */
+  void addCopies(Writer writer, List<Name> owners, long octets)
+      throws IOException, InterruptedException {
+    if (octets > 0 && lasting(writer.zone()).filter(owners.stream()::anyMatch).isPresent()) {
+      addLasting(writer, octets / OCTETS_OF_ONE);
+    }
+  }
+
+  private void addLasting(Writer writer, long versions) {
+    Pile pile = piles.computeIfAbsent(writer.zone(), _ -> new Pile());
+    pile.lasting.addAndGet(versions);
+    if (takesTooMuch(writer.zone(), pile, zones.memoryTaken())) {
+      pile.keysBeyondMemory.add(writer.key());
     }
   }
 

@@ -54,6 +54,7 @@ final class LargeRrsets {
   private record Untold(Set<Rrset> hidden, Set<Rrset> unasked, boolean isTransferSlow) {}
 
   private final NamedZones zones;
+  private final KeptVersions versions;
   private final Rights rights;
   private final LongSupplier nanoTime;
   private final Map<Writer, Long> taken = new HashMap<>();
@@ -64,7 +65,8 @@ final class LargeRrsets {
   private long free;
   private long since;
 
-  LargeRrsets(NamedZones zones, Rights rights, LongSupplier nanoTime) {
+  LargeRrsets(NamedZones zones, KeptVersions versions, Rights rights, LongSupplier nanoTime) {
+    this.versions = versions;
     this.nanoTime = nanoTime;
     this.rights = rights;
     this.zones = zones;
@@ -91,13 +93,22 @@ final class LargeRrsets {
     Untold untold = ask(updates.getFirst(), copies);
     untold.hidden.forEach(copies::assumeLargest);
     if (untold.isTransferSlow) {
-      boolean fitsAnyway = take(writer, copies.octetsAtWorst(untold.unasked));
+      boolean fitsAnyway = count(writer, copies, copies.octetsAtWorst(untold.unasked));
       if (fitsAnyway || updates.size() > 1) {
         return fitsAnyway;
       }
     }
     transfer(writer.zone(), untold.unasked, copies);
-    return take(writer, copies.octets());
+    return count(writer, copies, copies.octets());
+  }
+
+  private boolean count(Writer writer, RrsetCopies copies, RrsetCopies.Octets octets)
+      throws IOException, InterruptedException {
+    boolean fits = take(writer, octets);
+    if (fits) {
+      versions.addCopies(writer, copies.rrsets().stream().map(Rrset::owner).toList(), octets.now());
+    }
+    return fits;
   }
 
   /** Those that were admitted last have changed nothing, and will come again. */

@@ -131,8 +131,8 @@ final class Safeguards {
     this.nanoTime = nanoTime;
     this.pauses = new BatchPauses(nanoTime);
     this.largeChanges = new LargeChanges(looks);
-    this.largeRrsets = new LargeRrsets(zones, rights, nanoTime);
     this.versions = new KeptVersions(zones, looks, Thread::startVirtualThread, nanoTime);
+    this.largeRrsets = new LargeRrsets(zones, versions, rights, nanoTime);
     this.rollbacks = new Rollbacks(looks, versions, nanoTime);
     this.policy = new PolicyWork(rights);
     this.rights = rights;

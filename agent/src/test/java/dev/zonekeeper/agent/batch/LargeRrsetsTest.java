@@ -2,11 +2,15 @@ package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
@@ -34,7 +38,9 @@ class LargeRrsetsTest {
   private final Soa zone = new Soa();
   private boolean hasRights = true;
   private long now;
-  private final LargeRrsets limit = new LargeRrsets(zone, (_, _) -> hasRights, () -> now);
+  private final KeptVersions versions =
+      new KeptVersions(zone, new ZoneLooks(zone, () -> now), Runnable::run, () -> now);
+  private final LargeRrsets limit = new LargeRrsets(zone, versions, (_, _) -> hasRights, () -> now);
 
   @BeforeEach
   void a_zone_with_a_large_rrset() {
@@ -49,6 +55,22 @@ class LargeRrsetsTest {
     }
 
     assertThat(each).containsExactly(2048, 1024, 512, 256, 128, 64, 32, 32);
+  }
+
+  /** 200 changes are few for any zone; 200 copies of 32 KiB are not. */
+  @ParameterizedTest
+  @CsvSource({"large, large, 1", "small, small, 0", "large, other, 0"})
+  void copies_that_named_keeps_weigh_by_their_size(String changed, String kept, int loaded)
+      throws Exception {
+    AtomicInteger loads = new AtomicInteger();
+    zone.onLoad(Duration.ZERO, loads::incrementAndGet);
+    zone.keepsVersionsOf(kept + IN_ALL_ZONES);
+    assertThat(admits(deleting("z", text(changed), 200), 0)).isTrue();
+
+    zone.takesMemory(0.4);
+    versions.admit(List.of(Updates.read(Updates.adding("x"))), KeptVersions.SWEEP_EVERY.toNanos());
+
+    assertThat(loads).hasValue(loaded);
   }
 
   @Test
