@@ -69,6 +69,11 @@ class SerialsTest implements LocalZones {
   }
 
   @Override
+  public long fileSize(Name zone) {
+    return 0;
+  }
+
+  @Override
   public long save(Name zone, Duration atMost) {
     return 0;
   }

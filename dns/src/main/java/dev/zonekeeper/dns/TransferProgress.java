@@ -12,6 +12,7 @@ import org.xbill.DNS.Type;
 public final class TransferProgress {
   private final TransferShape shape;
   private OptionalLong serial = OptionalLong.empty();
+  private long changes;
 
   /**
    * @param query an AXFR or IXFR query that is {@link Peek.Readable}
@@ -74,6 +75,11 @@ public final class TransferProgress {
     return serial;
   }
 
+  /** How many difference sequences have passed or are passing; none of a whole zone. */
+  public long changes() {
+    return changes;
+  }
+
   /** The serial of the first SOA record in the answer section of a message. */
   public static OptionalLong soaSerial(byte[] message) {
     return message.length < Wire.HEADER
@@ -91,7 +97,9 @@ public final class TransferProgress {
     if (found < 0) {
       throw new IOException("an SOA record of the transfer is cut off");
     }
-    shape.soa(found);
+    if (shape.soa(found) == TransferShape.Part.TO) {
+      changes++;
+    }
     serial = OptionalLong.of(shape.head());
   }
 

@@ -396,6 +396,11 @@ public final class Follower {
         || (followed != null && !leader.isInSync() && followed.waitsForLeader());
   }
 
+  /** Whether this is a standby that is not in sync: writes may have to wait until it is. */
+  boolean catchesUp() {
+    return log.isPresent() && !leader.isInSync();
+  }
+
   /** Whether named is to wait a moment for what the leader says, rather than get each update. */
   boolean hasAskedLeader(Name zone) {
     FollowedZone followed = zones.get(zone);

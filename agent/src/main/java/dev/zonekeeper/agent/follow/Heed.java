@@ -97,6 +97,11 @@ public final class Heed implements LocalZones {
   }
 
   @Override
+  public long fileSize(Name zone) {
+    return named.fileSize(zone);
+  }
+
+  @Override
   public long save(Name zone, Duration atMost) throws IOException, InterruptedException {
     return named.save(zone, atMost);
   }

@@ -21,6 +21,9 @@ public interface LocalZones {
   /** Whether anything of the zone is on the disk. */
   boolean hasData(Name zone);
 
+  /** Octets of the zone's file, without its journal; 0 if there is none. */
+  long fileSize(Name zone);
+
   /**
    * Blocks until the zone as named serves it now, or as it serves it later, is safe on the disk.
    *

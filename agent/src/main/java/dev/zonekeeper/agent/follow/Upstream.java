@@ -6,6 +6,7 @@ import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.Delta;
 import dev.zonekeeper.dns.TransferAnswer;
 import dev.zonekeeper.dns.TransferProgress;
+import dev.zonekeeper.dns.TransferReader;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.DnsPool;
 import dev.zonekeeper.dns.net.Exchange;
@@ -50,6 +51,12 @@ public final class Upstream implements Handler {
 
   /** Bytes of a transfer that named is done with in no time: some hundred changes. */
   private static final int SHORT = 64 * 1024;
+
+  /** named takes so many changes, one by one, within a second. */
+  static final int FEW_CHANGES = 1_000;
+
+  /** For so many octets of a zone's file a full transfer takes as long as one change does. */
+  static final int OCTETS_OF_A_CHANGE = 1_024;
 
   /** The way to the leader's zones. */
   @FunctionalInterface
@@ -214,18 +221,53 @@ public final class Upstream implements Handler {
         changes = follower.changesFrom(zone, soa.getSerial());
       }
     }
-    if (changes.isEmpty()) {
+    if (changes.isEmpty() && !(follower.catchesUp() && isFasterWhole(query))) {
       return relayTransfer(query, exchange, end);
     }
     end.accept(OptionalLong.empty());
+    if (changes.isEmpty()) {
+      LOG.info("zone {}: too many changes were missed; transferring it anew", zone);
+      exchange.answer(error(query, Rcode.NOTIMP)); // named asks for an AXFR then
+      return OptionalLong.empty();
+    }
     answer(query, Delta.inTransferOrder(changes), exchange);
     return OptionalLong.of(changes.getLast().to().getSerial());
   }
 
+  /**
+   * Counts the changes in the leader's answer to an IXFR query. named waits twice for the disk with
+   * each, and a journal may have 60,000.
+   */
+  private boolean isFasterWhole(Query query) {
+    long most = FEW_CHANGES + named.fileSize(query.zone()) / OCTETS_OF_A_CHANGE;
+    TransferProgress progress = new TransferProgress(query.bytes);
+    try {
+      leader.pool().stream(
+          query.bytes,
+          TRANSFER_LIMIT,
+          bytes -> {
+            try {
+              return progress.take(bytes)
+                  && progress.kind() != TransferReader.Kind.FULL
+                  && progress.changes() <= most;
+            } catch (IOException _) {
+              return false; // the relay will say why
+            }
+          });
+    } catch (IOException e) {
+      LOG.debug("zone {}: it is not known how many changes were missed", query.zone(), e);
+    }
+    return progress.changes() > most;
+  }
+
   private static byte[] failure(Query query) {
+    return error(query, Rcode.SERVFAIL);
+  }
+
+  private static byte[] error(Query query, int rcode) {
     Message answer = new Message(query.message.getHeader().getID());
     answer.getHeader().setFlag(Flags.QR);
-    answer.getHeader().setRcode(Rcode.SERVFAIL);
+    answer.getHeader().setRcode(rcode);
     answer.addRecord(query.message.getQuestion(), Section.QUESTION);
     query.key.tsig().apply(answer, query.message.getTSIG());
     return answer.toWire();

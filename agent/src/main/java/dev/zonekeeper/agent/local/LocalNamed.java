@@ -532,6 +532,11 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
   }
 
   @Override
+  public long fileSize(Name zone) {
+    return files.fileSize(zone);
+  }
+
+  @Override
   public long save(Name zone, Duration atMost) throws IOException, InterruptedException {
     return writer.saveTransferred(zone, atMost);
   }

@@ -18,6 +18,7 @@ final class FakeZones implements LocalZones {
   final AtomicInteger retransfers = new AtomicInteger();
   final AtomicInteger saves = new AtomicInteger();
   volatile boolean hasData;
+  volatile long fileSize;
   volatile OptionalLong serial = OptionalLong.empty();
   volatile boolean canSave = true;
 
@@ -50,6 +51,11 @@ final class FakeZones implements LocalZones {
   @Override
   public boolean hasData(Name zone) {
     return hasData;
+  }
+
+  @Override
+  public long fileSize(Name zone) {
+    return fileSize;
   }
 
   @Override

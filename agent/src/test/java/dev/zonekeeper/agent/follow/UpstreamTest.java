@@ -4,6 +4,7 @@ import static dev.zonekeeper.agent.follow.FakeZones.soaOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.changes.ChangeLog;
 import dev.zonekeeper.agent.elect.LeaseFollower;
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.Standstills;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
@@ -60,6 +62,7 @@ class UpstreamTest {
   private final FakeZones named = new FakeZones();
   private final List<AutoCloseable> opened = new ArrayList<>();
   private Resync resync;
+  private DnsPool pool;
   private Upstream upstream;
   private Socket connection;
 
@@ -74,8 +77,18 @@ class UpstreamTest {
     named.serial = OptionalLong.of(OLD);
     resync = new Resync(home.markers(), named, () -> {}, zone -> {});
     DnsServer leader = server(this::leads);
-    DnsPool pool = new DnsPool(leader.address(), DnsPool.Limits.PEER, Optional.empty());
+    pool = new DnsPool(leader.address(), DnsPool.Limits.PEER, Optional.empty());
     opened.add(pool);
+    followWith(Optional.empty());
+  }
+
+  private void beAStandby() throws IOException {
+    ChangeLog log = ChangeLog.open(folder.resolve("changes"), folder.resolve("journals"));
+    opened.add(log);
+    followWith(Optional.of(log));
+  }
+
+  private void followWith(Optional<ChangeLog> log) throws IOException {
     Follower follower =
         new Follower(
             new LeaseFollower(l -> {}),
@@ -83,7 +96,7 @@ class UpstreamTest {
             resync,
             () -> new Sender("primary-0", "1"),
             Duration.ofSeconds(1),
-            Optional.empty(),
+            log,
             z -> false);
     upstream =
         new Upstream(
@@ -131,24 +144,40 @@ class UpstreamTest {
     return query;
   }
 
-  /** Asks for the zone and reads the answer, but leaves the connection open. */
-  private void receive(Message query) throws IOException {
+  private void send(Message query) throws IOException {
     query.setTSIG(KEY);
     byte[] bytes = query.toWire(65_535);
     DataOutputStream out = new DataOutputStream(connection.getOutputStream());
     out.writeShort(bytes.length);
     out.write(bytes);
     out.flush();
+  }
+
+  private Message nextMessage() throws IOException {
     DataInputStream in = new DataInputStream(connection.getInputStream());
-    int ends = 0;
+    return new Message(in.readNBytes(in.readUnsignedShort()));
+  }
+
+  /** Asks for the zone and reads the answer, but leaves the connection open. */
+  private void receive(Message query) throws IOException {
+    send(query);
     int records = 0;
-    while (records < transfer.size()) {
-      byte[] answer = new byte[in.readUnsignedShort()];
-      in.readFully(answer);
-      records += new Message(answer).getSection(Section.ANSWER).size();
-      ends++;
+    do {
+      Message answer = nextMessage();
+      assertThat(answer.getRcode()).isEqualTo(Rcode.NOERROR);
+      records += answer.getSection(Section.ANSWER).size();
+    } while (records < transfer.size());
+  }
+
+  /** Each adds a record. */
+  private static List<Record> changes(int count) {
+    SOARecord head = soaOf(ZONE, OLD + count);
+    List<Record> records = new ArrayList<>(List.of(head));
+    for (int i = 0; i < count; i++) {
+      records.addAll(List.of(soaOf(ZONE, OLD + i), soaOf(ZONE, OLD + i + 1), text(i)));
     }
-    assertThat(ends).isPositive();
+    records.add(head);
+    return records;
   }
 
   private static List<Record> wholeZone() {
@@ -213,6 +242,33 @@ class UpstreamTest {
     connection.close();
 
     await().until(() -> !resync.isUnderWay(ZONE));
+  }
+
+  @Test
+  void aStandbyThatHasMissedManyChangesOfASmallZoneIsToAskForAllOfIt() throws IOException {
+    beAStandby();
+    transfer = changes(Upstream.FEW_CHANGES + 1);
+
+    send(ixfr());
+
+    assertThat(nextMessage().getRcode()).isEqualTo(Rcode.NOTIMP);
+    assertThat(resync.isUnderWay(ZONE)).isFalse();
+  }
+
+  @Test
+  void ofALargerZoneItGetsTheChanges() throws IOException {
+    beAStandby();
+    named.fileSize = Upstream.OCTETS_OF_A_CHANGE;
+    transfer = changes(Upstream.FEW_CHANGES + 1);
+
+    receive(ixfr());
+  }
+
+  @Test
+  void aSecondaryGetsAnyNumberOfChanges() throws IOException {
+    transfer = changes(Upstream.FEW_CHANGES + 1);
+
+    receive(ixfr());
   }
 
   @Test
