@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.zonekeeper.e2e.LocalCluster.Signal;
+import dev.zonekeeper.e2e.LocalCluster.What;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /**
  * A member that dies in the middle of a full transfer: the old data is gone then and the new is not
@@ -120,6 +126,38 @@ final class FullTransferTest {
     cluster.start(victim);
     cluster.awaitWhole();
     assertHoldsWhatTheLeaderHolds(cluster, victim);
+  }
+
+  /** More records than the leader sends in steps, in more changes than named takes in a second. */
+  @Test
+  void a_standby_that_has_missed_very_many_changes_gets_one_instead() throws IOException {
+    String zone = "busy.example";
+    LocalCluster cluster = EXTENSION.cluster();
+    cluster.zonekeeper("zone add", zone).expect(0);
+    String away = cluster.awaitWhole().standbys().getFirst();
+    cluster.kill(away, What.BOTH, Signal.KILL);
+    String leader = cluster.leader();
+    InetSocketAddress gateway = cluster.status().member(leader).dnsAddress();
+    UpdateKey key = UpdateKey.read(Path.of(cluster.status().keyFile()));
+    for (int i = 0; i < 1_100; i++) {
+      Update update = new Update(Names.absolute(zone));
+      for (int j = 0; j < 10; j++) {
+        Name name = Names.absolute("n" + j + "." + zone);
+        update.replace(name, Type.TXT, 60, Integer.toString(i));
+      }
+      assertThat(Updates.sendOverTcp(gateway, Updates.signed(update, key))).isEqualTo("NOERROR");
+    }
+    cluster.logs().mark();
+
+    cluster.start(away);
+    cluster.awaitWhole();
+
+    assertThat(cluster.logs().mentions(away, "after a full transfer"))
+        .anyMatch(line -> line.contains(zone));
+    ZoneCopy.assertEqual(
+        Map.of(away, ZoneCopy.of(cluster, away, zone), leader, ZoneCopy.of(cluster, leader, zone)),
+        leader);
+    cluster.zonekeeper("zone remove", zone).expect(0);
   }
 
   private static void assertHoldsWhatTheLeaderHolds(LocalCluster cluster, String victim) {
