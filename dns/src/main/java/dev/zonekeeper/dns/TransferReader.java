@@ -106,7 +106,7 @@ public final class TransferReader {
 
   /**
    * The difference sequences of a complete incremental answer, oldest first; none if they have more
-   * than 20,000 records, or fewer large ones.
+   * than 20,000 records, or fewer large ones; one without any counts as a record.
    */
   public List<Delta> deltas() {
     return shape.complete() && kept <= MAX_KEPT_RECORDS ? List.copyOf(deltas) : List.of();
@@ -172,6 +172,9 @@ public final class TransferReader {
   private void endSequence() {
     emptiedBefore += EmptiedNames.count(emptied);
     emptied.clear();
+    if (removed.isEmpty() && added.isEmpty()) {
+      kept++; // its SOA records take memory, too
+    }
     if (kept <= MAX_KEPT_RECORDS) {
       deltas.add(new Delta(zone, from, to, removed, added));
       removed = new ArrayList<>();

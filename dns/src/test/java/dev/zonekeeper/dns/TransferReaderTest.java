@@ -155,6 +155,20 @@ class TransferReaderTest {
   }
 
   @Test
+  void nor_are_so_many_of_the_soa_record_alone() throws IOException {
+    int last = TransferReader.MAX_KEPT_RECORDS + 2;
+    TransferReader reader = TransferReader.ofIxfr(Samples.ZONE, 1);
+
+    reader.takeAll(List.of(Samples.soa(last)));
+    for (int serial = 1; serial < last; serial++) {
+      reader.takeAll(List.of(Samples.soa(serial), Samples.soa(serial + 1)));
+    }
+
+    assertThat(reader.takeAll(List.of(Samples.soa(last)))).isTrue();
+    assertThat(reader.deltas()).isEmpty();
+  }
+
+  @Test
   void an_soa_record_of_another_name_is_refused_wherever_it_stands() {
     Record strange = Samples.soa(8).withName(Samples.name("a.example.com."));
 

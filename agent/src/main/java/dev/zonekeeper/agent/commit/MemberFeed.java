@@ -27,6 +27,9 @@ final class MemberFeed {
   /** A member does not run if nobody listens at its port so many times, and it confirms nothing. */
   private static final int REFUSALS = 3;
 
+  /** Changes of the case of letters stay a step each, and spare the member's named nothing. */
+  static final int MOST_STEPS = 1_000;
+
   /**
    * Who is fed. A member that has lost its data is another one, of which nothing is known.
    *
@@ -221,8 +224,8 @@ final class MemberFeed {
   /**
    * A member that comes back gets all since where it is, in a few large steps, and nothing else
    * meanwhile: its named would pull each update of that time by itself, wait twice for the disk
-   * with each, and never get as far as the others. That is left to it only where other zones take
-   * all the room.
+   * with each, and never get as far as the others. That is left to it only where they are too many,
+   * or other zones take all the room.
    */
   private Confirmation askForMissed(CommitLine.Outgoing out)
       throws IOException, InterruptedException {
@@ -232,12 +235,12 @@ final class MemberFeed {
     return last.isPresent() ? last.get() : ask(out, out.changes());
   }
 
-  /** The last answer; empty if the steps are not known, or there is no room for them. */
+  /** The last answer; empty if the steps are not known, too many, or without room. */
   private Optional<Confirmation> askInSteps(CommitLine.Outgoing out)
       throws IOException, InterruptedException {
     List<Delta> missed = desk.source().between(zone.zone(), out.between().get(), out.serial());
     long size = missed.stream().mapToLong(DeltaLog::size).sum();
-    if (missed.isEmpty() || !desk.roomForMissed().take(size)) {
+    if (missed.isEmpty() || missed.size() > MOST_STEPS || !desk.roomForMissed().take(size)) {
       return Optional.empty();
     }
     try {

@@ -381,8 +381,18 @@ final class CommitDeskTest {
   /** What it has missed in all zones together may be more than the leader's heap. */
   @Test
   void what_it_has_missed_is_left_to_its_named_while_other_zones_take_the_room() {
+    assertThat(desk.roomForMissed().take(Runtime.getRuntime().maxMemory() / 8)).isTrue();
+    assertLeftToItsNamed(3);
+  }
+
+  @Test
+  void so_it_is_if_it_takes_very_many_steps() {
+    assertLeftToItsNamed(MemberFeed.MOST_STEPS + 1);
+  }
+
+  private void assertLeftToItsNamed(int steps) {
     zone.counts.set(false);
-    zone.serial.addAndGet(3);
+    zone.serial.addAndGet(steps);
     Queue<CommitRequest> requests = new ConcurrentLinkedQueue<>();
     member =
         (name, request, timeout) -> {
@@ -397,7 +407,6 @@ final class CommitDeskTest {
                   Confirmation.Verdict.NOT_YET,
                   "");
         };
-    assertThat(desk.roomForMissed().take(Runtime.getRuntime().maxMemory() / 8)).isTrue();
 
     lead();
 
