@@ -110,6 +110,7 @@ public final class NamedLog {
   private static final Pattern OF_A_CLIENT =
       Pattern.compile(
           "client |error updating '|zone \\S+: \\S+/(MX|NS|SRV) '"
+              + "|malformed transaction: 0 SOAs"
               + "|.* (non-terminal wildcard|\\(check-names\\) ?)$");
 
   private static final String TRANSFERS_IN = "xfer-in";

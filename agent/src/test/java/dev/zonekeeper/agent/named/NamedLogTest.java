@@ -74,6 +74,7 @@ class NamedLogTest {
       strings = {
         "zone t.test/IN: a.t.test/NS: a_b.test: bad name (check-names) ",
         "zone t.test/IN: a_b.t.test/A: bad owner name (check-names)",
+        "malformed transaction: 0 SOAs",
         "error updating 'a.t.test/A' in 't.test/IN' (zone): too many records (must not exceed 100)"
       })
   void anybodyCanHaveItComplainOfAName(String text) {
