@@ -13,6 +13,7 @@ public final class TransferProgress {
   private final TransferShape shape;
   private OptionalLong serial = OptionalLong.empty();
   private long changes;
+  private long octets;
 
   /**
    * @param query an AXFR or IXFR query that is {@link Peek.Readable}
@@ -42,6 +43,7 @@ public final class TransferProgress {
     if (Wire.rcode(message) != 0 || Wire.u16(message, Wire.ANSWERS_AT) == 0) {
       return false;
     }
+    octets += message.length;
     try {
       RecordCursor cursor = new RecordCursor(message);
       while (cursor.next() && cursor.section() == RecordCursor.ANSWER) {
@@ -78,6 +80,11 @@ public final class TransferProgress {
   /** How many difference sequences have passed or are passing; none of a whole zone. */
   public long changes() {
     return changes;
+  }
+
+  /** How long the messages with records were that have passed, together. */
+  public long octets() {
+    return octets;
   }
 
   /** The serial of the first SOA record in the answer section of a message. */

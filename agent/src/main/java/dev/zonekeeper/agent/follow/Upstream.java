@@ -53,10 +53,10 @@ public final class Upstream implements Handler {
   private static final int SHORT = 64 * 1024;
 
   /** named takes so many changes, one by one, within a second. */
-  static final int FEW_CHANGES = 1_000;
+  private static final int FEW_CHANGES = 1_000;
 
-  /** For so many octets of a zone's file a full transfer takes as long as one change does. */
-  static final int OCTETS_OF_A_CHANGE = 1_024;
+  /** For so many octets of records named needs as long as for one more change. */
+  private static final int OCTETS_OF_A_CHANGE = 1_024;
 
   /** The way to the leader's zones. */
   @FunctionalInterface
@@ -235,8 +235,9 @@ public final class Upstream implements Handler {
   }
 
   /**
-   * Counts the changes in the leader's answer to an IXFR query. named waits twice for the disk with
-   * each, and a journal may have 60,000.
+   * Weighs the leader's answer to an IXFR query against the zone. named waits twice for the disk
+   * with each change, and a journal may have 60,000, or each of the zone's records a thousand
+   * times.
    */
   private boolean isFasterWhole(Query query) {
     long most = FEW_CHANGES + named.fileSize(query.zone()) / OCTETS_OF_A_CHANGE;
@@ -249,7 +250,7 @@ public final class Upstream implements Handler {
             try {
               return progress.take(bytes)
                   && progress.kind() != TransferReader.Kind.FULL
-                  && progress.changes() <= most;
+                  && work(progress) <= most;
             } catch (IOException _) {
               return false; // the relay will say why
             }
@@ -257,7 +258,12 @@ public final class Upstream implements Handler {
     } catch (IOException e) {
       LOG.debug("zone {}: it is not known how many changes were missed", query.zone(), e);
     }
-    return progress.changes() > most;
+    return work(progress) > most;
+  }
+
+  /** As how many changes it counts. */
+  private static long work(TransferProgress transfer) {
+    return transfer.changes() + transfer.octets() / OCTETS_OF_A_CHANGE;
   }
 
   private static byte[] failure(Query query) {
@@ -302,7 +308,6 @@ public final class Upstream implements Handler {
     private final TransferProgress progress;
     private Optional<Resync.Transfer> full = Optional.empty();
     private boolean complete;
-    private long passed;
     private boolean isLong;
 
     /** Whether named will serve another serial than now when it has taken the transfer over. */
@@ -322,8 +327,7 @@ public final class Upstream implements Handler {
           showsInSerial = servesAnother();
         }
         complete = progress.complete();
-        passed += bytes.length;
-        if (passed > SHORT && !isLong) {
+        if (progress.octets() > SHORT && !isLong) {
           isLong = true;
           longTransfers.incrementAndGet();
         }

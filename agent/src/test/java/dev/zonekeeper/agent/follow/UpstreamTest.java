@@ -35,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -169,12 +171,15 @@ class UpstreamTest {
     } while (records < transfer.size());
   }
 
-  /** Each adds a record. */
-  private static List<Record> changes(int count) {
+  /** Each adds so many records of some 230 octets. */
+  private static List<Record> changes(int count, int each) {
     SOARecord head = soaOf(ZONE, OLD + count);
     List<Record> records = new ArrayList<>(List.of(head));
     for (int i = 0; i < count; i++) {
-      records.addAll(List.of(soaOf(ZONE, OLD + i), soaOf(ZONE, OLD + i + 1), text(i)));
+      records.addAll(List.of(soaOf(ZONE, OLD + i), soaOf(ZONE, OLD + i + 1)));
+      for (int j = 0; j < each; j++) {
+        records.add(text(i * each + j));
+      }
     }
     records.add(head);
     return records;
@@ -244,10 +249,12 @@ class UpstreamTest {
     await().until(() -> !resync.isUnderWay(ZONE));
   }
 
-  @Test
-  void aStandbyThatHasMissedManyChangesOfASmallZoneIsToAskForAllOfIt() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"1001, 0", "10, 500"})
+  void aStandbyThatHasMissedMuchOfASmallZoneIsToAskForAllOfIt(int changes, int recordsOfEach)
+      throws IOException {
     beAStandby();
-    transfer = changes(Upstream.FEW_CHANGES + 1);
+    transfer = changes(changes, recordsOfEach);
 
     send(ixfr());
 
@@ -258,15 +265,15 @@ class UpstreamTest {
   @Test
   void ofALargerZoneItGetsTheChanges() throws IOException {
     beAStandby();
-    named.fileSize = Upstream.OCTETS_OF_A_CHANGE;
-    transfer = changes(Upstream.FEW_CHANGES + 1);
+    named.fileSize = 1 << 20;
+    transfer = changes(1001, 1);
 
     receive(ixfr());
   }
 
   @Test
   void aSecondaryGetsAnyNumberOfChanges() throws IOException {
-    transfer = changes(Upstream.FEW_CHANGES + 1);
+    transfer = changes(1001, 1);
 
     receive(ixfr());
   }
