@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.changes.ChangeLog;
-import dev.zonekeeper.agent.elect.LeaseFollower;
+import dev.zonekeeper.agent.elect.LeaderView;
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.Standstills;
+import dev.zonekeeper.core.Standing.MayConfirm;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.Sender;
 import dev.zonekeeper.dns.TransferAnswer;
@@ -67,9 +68,36 @@ class UpstreamTest {
   private DnsPool pool;
   private Upstream upstream;
   private Socket connection;
+  private volatile boolean isInSync;
 
   /** What the leader answers to a transfer query. */
   private List<Record> transfer = List.of();
+
+  /** Transfers ask nothing of it but whether the member is in sync. */
+  private final class OwnState implements LeaderView {
+    @Override
+    public boolean isInSync() {
+      return isInSync;
+    }
+
+    @Override
+    public Optional<Leader> leader() {
+      return Optional.empty();
+    }
+
+    @Override
+    public long knownEpoch() {
+      return 0;
+    }
+
+    @Override
+    public MayConfirm mayConfirm(long epoch) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void learn(long epoch, Duration atMost) {}
+  }
 
   @BeforeEach
   void open() throws IOException {
@@ -93,7 +121,7 @@ class UpstreamTest {
   private void followWith(Optional<ChangeLog> log) throws IOException {
     Follower follower =
         new Follower(
-            new LeaseFollower(l -> {}),
+            new OwnState(),
             named,
             resync,
             () -> new Sender("primary-0", "1"),
@@ -266,6 +294,16 @@ class UpstreamTest {
   void ofALargerZoneItGetsTheChanges() throws IOException {
     beAStandby();
     named.fileSize = 1 << 20;
+    transfer = changes(1001, 1);
+
+    receive(ixfr());
+  }
+
+  /** During a full transfer it could neither confirm nor take over. */
+  @Test
+  void aStandbyInSyncGetsAnyNumberOfChanges() throws IOException {
+    beAStandby();
+    isInSync = true;
     transfer = changes(1001, 1);
 
     receive(ixfr());
