@@ -108,9 +108,9 @@ final class Follow implements AutoCloseable {
     log.ifPresent(ChangeLog::missNothing);
   }
 
-  /** Whether named is given a long transfer, or still applies it. */
-  boolean isBusy() {
-    return upstream.isBusy();
+  /** See {@link Upstream#holdsUpWriting}. */
+  boolean holdsUpWriting(Duration due) {
+    return upstream.holdsUpWriting(due);
   }
 
   /** Whether named fetches nothing any more, whatever it is told. */

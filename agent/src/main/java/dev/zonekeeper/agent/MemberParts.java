@@ -36,7 +36,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -274,7 +273,7 @@ final class MemberParts implements AutoCloseable {
   /**
    * Shortens the journals of the zones, except within a full transfer, which {@code Resync} saves.
    */
-  JournalUpkeep journalUpkeep(Supplier<Set<Name>> zones, BooleanSupplier busy) {
+  JournalUpkeep journalUpkeep(Supplier<Set<Name>> zones, JournalUpkeep.LongTransfers transfers) {
     return new JournalUpkeep(
         server,
         files,
@@ -282,7 +281,7 @@ final class MemberParts implements AutoCloseable {
             zones.get().stream()
                 .filter(zone -> !home.markers().isSet(zone))
                 .collect(Collectors.toSet()),
-        busy);
+        transfers);
   }
 
   RoleFile roleFile() {

@@ -330,7 +330,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
         "named-watch",
         () ->
             named.watch(follow::isUnheeded, () -> forQueries.isInUse() || parts.local().isInUse()));
-    threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
+    threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::holdsUpWriting)::run);
     threads.start("deleted-names", () -> deletedNames.run(named::zones));
     threads.start("standby-names", standbyNames()::run);
     threads.start("heap-reserve", HeapReserve::keepFree);

@@ -111,7 +111,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
     this.http = StatusServer.start(parts.settings().everywhere(MemberSettings::http), sources());
     threads.start("lease-watch", lease::watch);
     threads.start("named-watch", () -> named.watch(follow::isUnheeded, () -> false));
-    threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::isBusy)::run);
+    threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::holdsUpWriting)::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
     threads.start("quarantine", parts.files().quarantine()::run);
     threads.start("cluster-watch", () -> parts.cluster().run(member::configure));

@@ -401,6 +401,11 @@ public final class Follower {
     return log.isPresent() && !leader.isInSync();
   }
 
+  /** Whether this is a standby in sync: it may have to take over at any moment. */
+  boolean mayTakeOver() {
+    return log.isPresent() && leader.isInSync();
+  }
+
   /** Whether named is to wait a moment for what the leader says, rather than get each update. */
   boolean hasAskedLeader(Name zone) {
     FollowedZone followed = zones.get(zone);

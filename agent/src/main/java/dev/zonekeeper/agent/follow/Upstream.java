@@ -17,8 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -51,6 +52,8 @@ public final class Upstream implements Handler {
 
   /** Bytes of a transfer that named is done with in no time: some hundred changes. */
   private static final int SHORT = 64 * 1024;
+
+  private static final Duration PATIENCE_IN_SYNC = Duration.ofSeconds(2);
 
   /** named takes so many changes, one by one, within a second. */
   private static final int FEW_CHANGES = 1_000;
@@ -95,7 +98,7 @@ public final class Upstream implements Handler {
   private final Semaphore untold = new Semaphore(1);
 
   /** Transfers of more than {@link #SHORT} that named has not applied yet. */
-  private final AtomicInteger longTransfers = new AtomicInteger();
+  private final Set<Relay> longTransfers = ConcurrentHashMap.newKeySet();
 
   /**
    * Makes the handler for the upstream port.
@@ -118,9 +121,14 @@ public final class Upstream implements Handler {
     this.keys = keys;
   }
 
-  /** Whether named is given a long transfer, or still applies it. */
-  public boolean isBusy() {
-    return longTransfers.get() > 0;
+  /**
+   * Whether the writing of a zone's file, due for so long, has to wait: named is given a long
+   * transfer, or still applies it. A standby in sync would have to replay what is not written, and
+   * clients can keep it busy with large changes for good; so for those it waits a moment only.
+   */
+  public boolean holdsUpWriting(Duration due) {
+    boolean isOverdue = due.compareTo(PATIENCE_IN_SYNC) >= 0 && follower.mayTakeOver();
+    return longTransfers.stream().anyMatch(relay -> !isOverdue || relay.full.isPresent());
   }
 
   @Override
@@ -306,9 +314,8 @@ public final class Upstream implements Handler {
     private final Name zone;
     private final Exchange exchange;
     private final TransferProgress progress;
-    private Optional<Resync.Transfer> full = Optional.empty();
+    private volatile Optional<Resync.Transfer> full = Optional.empty();
     private boolean complete;
-    private boolean isLong;
 
     /** Whether named will serve another serial than now when it has taken the transfer over. */
     private boolean showsInSerial = true;
@@ -327,9 +334,8 @@ public final class Upstream implements Handler {
           showsInSerial = servesAnother();
         }
         complete = progress.complete();
-        if (progress.octets() > SHORT && !isLong) {
-          isLong = true;
-          longTransfers.incrementAndGet();
+        if (progress.octets() > SHORT) {
+          longTransfers.add(this);
         }
         exchange.part(bytes);
         return more;
@@ -371,14 +377,13 @@ public final class Upstream implements Handler {
           exchange.abort();
         }
         full.ifPresent(Resync.Transfer::passed);
-        boolean over = !complete || ((full.isPresent() || isLong) && awaitTakenOver());
+        boolean takesTime = full.isPresent() || longTransfers.contains(this);
+        boolean over = !complete || (takesTime && awaitTakenOver());
         if (full.isPresent() && over) {
           full.get().ended();
         }
       } finally {
-        if (isLong) {
-          longTransfers.decrementAndGet();
-        }
+        longTransfers.remove(this);
       }
     }
 

@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,8 @@ import org.xbill.DNS.Name;
  * wait; BIND itself writes a changed zone after a quarter of an hour.
  *
  * <p>Not while named applies a long transfer: to write a zone it pauses all its threads, and those
- * wait for the one that applies (BIND 9.20), so that nothing is answered meanwhile.
+ * wait for the one that applies (BIND 9.20), so that nothing is answered meanwhile. {@link
+ * LongTransfers} says for how long that puts a writing off.
  *
  * <p>The same when somebody has deleted a journal: the next one does not follow on the file.
  *
@@ -50,11 +50,18 @@ public final class JournalUpkeep {
   /** After so long nobody waits for one any more. */
   private static final Duration LONGEST_WRITING = Duration.ofMinutes(1);
 
+  /** What named applies, of whatever zone. */
+  @FunctionalInterface
+  public interface LongTransfers {
+    /** Whether a writing that has been due for so long has to wait for them. */
+    boolean holdUp(Duration due);
+  }
+
   private final NameServer server;
   private final ZoneFiles files;
   private final ZoneWriter writer;
   private final Supplier<Set<Name>> zones;
-  private final BooleanSupplier busy;
+  private final LongTransfers transfers;
   private final Map<Name, Long> sizeWhenSaved = new ConcurrentHashMap<>();
   private final Set<Name> due = ConcurrentHashMap.newKeySet();
 
@@ -77,15 +84,14 @@ public final class JournalUpkeep {
    * Makes it.
    *
    * @param zones those that may be saved now
-   * @param busy whether named applies a long transfer, of whatever zone
    */
   public JournalUpkeep(
-      NameServer server, ZoneFiles files, Supplier<Set<Name>> zones, BooleanSupplier busy) {
+      NameServer server, ZoneFiles files, Supplier<Set<Name>> zones, LongTransfers transfers) {
     this.server = server;
     this.files = files;
     this.writer = new ZoneWriter(server, files);
     this.zones = zones;
-    this.busy = busy;
+    this.transfers = transfers;
   }
 
   /** Goes on until interrupted. */
@@ -107,9 +113,6 @@ public final class JournalUpkeep {
     noteChecksums(present);
     spare = Math.min(spare, 0) + MOST_GROWTH;
     for (Name zone : present) {
-      if (busy.getAsBoolean()) {
-        return;
-      }
       try {
         look(zone);
       } catch (IOException e) {
@@ -163,14 +166,18 @@ public final class JournalUpkeep {
 
   private void writeSoon(Name zone) {
     if (due.add(zone)) {
-      inTurn.execute(() -> writeInTurn(zone));
+      long dueSince = System.nanoTime();
+      inTurn.execute(() -> writeInTurn(zone, dueSince));
     }
   }
 
-  private void writeInTurn(Name zone) {
+  private void writeInTurn(Name zone, long dueSince) {
     try {
       awaitOtherWritings();
-      if (awaitNoLongTransfer(zone)) {
+      while (transfers.holdUp(Duration.ofNanos(System.nanoTime() - dueSince))) {
+        Thread.sleep(BUSY_LOOK); // between two of them there may be time for but one zone
+      }
+      if (zones.get().contains(zone)) {
         write(zone);
       }
     } catch (IOException e) {
@@ -188,21 +195,6 @@ public final class JournalUpkeep {
     while (files.isAnyUnfinished() && deadline - System.nanoTime() > 0) {
       Thread.sleep(LOOK_EVERY);
     }
-  }
-
-  /**
-   * The zone keeps its place in the line: between long transfers there may be time for but one.
-   *
-   * @return whether it is still to be written
-   */
-  private boolean awaitNoLongTransfer(Name zone) throws InterruptedException {
-    if (!busy.getAsBoolean()) {
-      return true;
-    }
-    do {
-      Thread.sleep(BUSY_LOOK);
-    } while (busy.getAsBoolean());
-    return zones.get().contains(zone);
   }
 
   /** A writing that named gives up is not asked for again until the journal has grown anew. */

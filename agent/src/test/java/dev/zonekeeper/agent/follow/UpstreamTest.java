@@ -320,11 +320,38 @@ class UpstreamTest {
   void namedIsBusyUntilItServesTheSerialOfALongTransfer() throws IOException {
     transfer = manyChanges();
     receive(ixfr());
-    assertThat(upstream.isBusy()).isTrue();
+    assertThat(upstream.holdsUpWriting(Duration.ofHours(1))).isTrue();
     assertThat(resync.isUnderWay(ZONE)).isFalse();
 
     named.serial = OptionalLong.of(NEW);
 
-    await().until(() -> !upstream.isBusy());
+    await().until(() -> !upstream.holdsUpWriting(Duration.ZERO));
+  }
+
+  @Test
+  void atAStandbyInSyncLongTransfersHoldUpAWritingForTwoSeconds() throws IOException {
+    beAStandby();
+    isInSync = true;
+    transfer = manyChanges();
+    receive(ixfr());
+
+    assertThat(upstream.holdsUpWriting(Duration.ofMillis(1999))).isTrue();
+    assertThat(upstream.holdsUpWriting(Duration.ofSeconds(2))).isFalse();
+
+    isInSync = false;
+
+    assertThat(upstream.holdsUpWriting(Duration.ofHours(1))).as("catching up").isTrue();
+  }
+
+  /** That of a new zone may take named a long time, in which all zones would stand still. */
+  @Test
+  void aFullTransferHoldsUpAWritingToItsEndAlsoAtAStandbyInSync() throws IOException {
+    beAStandby();
+    isInSync = true;
+    transfer = new ArrayList<>(manyChanges());
+    transfer.subList(1, 3).clear();
+    receive(axfr());
+
+    assertThat(upstream.holdsUpWriting(Duration.ofHours(1))).isTrue();
   }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +46,7 @@ class JournalUpkeepTest {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
     addTexts(server, 'a', 10);
 
     upkeep.look();
@@ -71,7 +70,7 @@ class JournalUpkeepTest {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
     Files.write(files.file(ZONE), new byte[16 << 20], StandardOpenOption.APPEND);
     addTexts(server, 'a', (4 << 20) / LONG_TEXT.length());
     long serial = NamedFixture.serial(server, ZONE).orElseThrow();
@@ -86,7 +85,7 @@ class JournalUpkeepTest {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
     addTexts(server, 'a', 1);
     Files.delete(files.journal(ZONE));
     addTexts(server, 'b', 1);
@@ -107,7 +106,7 @@ class JournalUpkeepTest {
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
     AtomicBoolean busy = new AtomicBoolean(true);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), busy::get);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> busy.get());
     addTexts(server, 'a', 1200);
     long serial = NamedFixture.serial(server, ZONE).orElseThrow();
 
@@ -129,7 +128,7 @@ class JournalUpkeepTest {
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
     AtomicInteger asked = new AtomicInteger();
-    BooleanSupplier busy = () -> List.of(2, 3, 4).contains(asked.incrementAndGet());
+    JournalUpkeep.LongTransfers busy = _ -> asked.incrementAndGet() <= 3;
     addTexts(server, 'a', 1200);
     long serial = NamedFixture.serial(server, ZONE).orElseThrow();
 
@@ -139,11 +138,24 @@ class JournalUpkeepTest {
   }
 
   @Test
+  void longTransfersWithoutEndAreToldForHowLongAZoneHasBeenDue() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    addTexts(server, 'a', 1200);
+    long serial = NamedFixture.serial(server, ZONE).orElseThrow();
+
+    new JournalUpkeep(server, files, () -> Set.of(ZONE), due -> due.toMillis() < 100).look();
+
+    assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
+  }
+
+  @Test
   void noZoneStandsStillForTheWritingOfAnother() throws Exception {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
     addTexts(server, 'a', 1200);
     long serial = NamedFixture.serial(server, ZONE).orElseThrow();
     Path another = Files.createFile(files.file(ZONE).resolveSibling("tmp-0123456789"));
@@ -165,7 +177,7 @@ class JournalUpkeepTest {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
-    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
     addTexts(server, 'a', 1200);
     upkeep.look();
     long serial = NamedFixture.serial(server, ZONE).orElseThrow();

@@ -71,7 +71,7 @@ class LongRecordsTest {
   void itIsWrittenToTheFileAtOnceAndCountsAgainWhenItIsDeleted() throws Exception {
     long serial = add("long", 60_000);
 
-    new JournalUpkeep(server, files, () -> Set.of(ZONE), () -> false).look();
+    new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false).look();
 
     assertThat(files.durablySaved(ZONE, serial, LIMIT)).isTrue();
     assertThat(files.loadTimes().isSlowToReplay(ZONE)).isFalse();
