@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BindyTest {
   private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final String THEIRS = "bindy.firestoned.io/v1beta1";
+  private static final String OF_ZONE = "/metadata/labels/zonekeeper.dev~1of-zone";
+  private static final String INLINE = "all-inline-a-071d944d";
 
   /** Two of what Bindy's own definitions refuse: a zone without an SOA record, a dot too few. */
   private static final String MANIFESTS =
@@ -162,6 +165,7 @@ class BindyTest {
     operator.kubectl(folder, "apply", "-f", "all.yaml");
     try (MemberWithoutNode member = new MemberWithoutNode(operator, "alone", folder)) {
       awaitAllKinds(member);
+      awaitOurs("DNSRecordSet", INLINE, "/spec/name", "inline");
       Files.writeString(
           folder.resolve("backup.yaml"),
           operator.kubectl(folder, "get", "-o", "yaml", "-f", "all.yaml"));
@@ -170,7 +174,7 @@ class BindyTest {
       operator.kubectl(folder, "delete", "-f", "backup.yaml");
       operator.awaitGone("Bind9Cluster", "alone");
       Stream.of("all", "second", "third").forEach(zone -> operator.awaitGone("DNSZone", zone));
-      operator.awaitGone("DNSRecordSet", "all-inline-a");
+      operator.awaitGone("DNSRecordSet", INLINE);
       operator.kubectl(folder, "apply", "-f", "backup.yaml");
       member.start();
 
@@ -247,6 +251,54 @@ class BindyTest {
     assertThat(operator.get("DNSZone", name).path("metadata").has("deletionTimestamp")).isFalse();
   }
 
+  private static String theirs(String kind, String name, String spec) {
+    return OperatorOnApi.manifest(kind, name, spec).replace(OURS, THEIRS);
+  }
+
+  @Test
+  void a_record_stays_in_a_zone_that_has_outlasted_that_of_bindy(@TempDir Path folder)
+      throws IOException {
+    String spec = "zone: taken.example, name: stays, target: one.example.";
+    operator.apply(
+        theirs("DNSZone", "taken", "zoneName: taken.example, clusterRef: later"),
+        theirs("CNAMERecord", "stays", spec));
+    awaitOurs("CNAMERecord", "stays", OF_ZONE, "taken");
+    awaitOurs("DNSZone", "taken", "/spec/clusterRef", "later");
+
+    operator.kubectl(folder, "label", "dnszones.zonekeeper.dev/taken", "zonekeeper.dev/from-");
+    operator.deleteIn("bindy", THEIRS, "DNSZone", "taken");
+    operator.apply(theirs("CNAMERecord", "stays", spec.replace("one.", "two.")));
+
+    awaitOurs("CNAMERecord", "stays", "/spec/target", "two.example.");
+    assertThat(operator.get("CNAMERecord", "stays").at(OF_ZONE).asText()).isEqualTo("taken");
+
+    operator.apply(theirs("CNAMERecord", "stays", spec.replace("taken.example", "null")));
+
+    awaitOurs("CNAMERecord", "stays", OF_ZONE, "");
+  }
+
+  /** One on two clusters gets a resource for each, called by both. */
+  @ParameterizedTest
+  @CsvSource({"p, true", "q, false"})
+  void of_two_that_ask_for_one_name_it_stays_with_who_has_it(String name, boolean isSingleFirst) {
+    List<String> zones = List.of(name + "-later", name);
+    List<String> specs =
+        List.of(
+            "zoneName: single.%s.example, clusterRef: later".formatted(name),
+            "zoneName: both.%s.example, clusterRef: later, clusterProviderRef: x".formatted(name));
+    int first = isSingleFirst ? 0 : 1;
+    operator.apply(theirs("DNSZone", zones.get(first), specs.get(first)));
+    awaitOurs("DNSZone", name + "-later", "/spec/clusterRef", "later");
+
+    operator.apply(theirs("DNSZone", zones.get(1 - first), specs.get(1 - first)));
+
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .untilAsserted(() ->
+            assertThat(operator.getIn("bindy", THEIRS, "DNSZone", zones.get(1 - first)).toString())
+                .contains("another resource asks for a DNSZone of this name"));
+  }
+
   @Test
   @Order(Integer.MAX_VALUE)
   void who_takes_the_definitions_away_keeps_the_records() {
@@ -256,10 +308,17 @@ class BindyTest {
             .replace("www, labels: {zone: shop}", "www")
             .replace("{name: www, target", "{zone: shop, name: www, target"));
     awaitOurs("CNAMERecord", "www", "/spec/target", "other.shop.example.");
-    for (String one : new String[] {"cnamerecords", "dnszones", "bind9clusters"}) {
+    operator.apply(
+        theirs("Bind9Cluster", "made", "primary: {replicas: 1}"),
+        theirs("Bind9Instance", "more", "clusterRef: made, role: primary, replicas: 2"));
+    awaitOurs("Bind9Cluster", "made", "/spec/primary/replicas", "3");
+    for (String one :
+        new String[] {"bind9instances", "dnszones", "cnamerecords", "bind9clusters"}) {
       operator.deleteIn(
           "", "apiextensions.k8s.io/v1", "CustomResourceDefinition", one + ".bindy.firestoned.io");
+      awaitOurs("Bind9Cluster", "made", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
     }
+    awaitOurs("Bind9Cluster", "made", "/spec/primary/replicas", "3");
     awaitOurs("CNAMERecord", "www", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
     awaitOurs("DNSZone", "shop", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");
     awaitOurs("Bind9Cluster", "prod", "/metadata/labels/zonekeeper.dev~1from", "bindy-left");

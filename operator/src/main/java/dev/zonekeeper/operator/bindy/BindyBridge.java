@@ -260,6 +260,9 @@ public final class BindyBridge implements AutoCloseable {
         byNamespace.computeIfAbsent(one.namespace(), _ -> new ArrayList<>()).add(one);
       }
     }
+    if (endsWithDefinitions()) {
+      return;
+    }
     List<Foreign> providers = byNamespace.getOrDefault("", List.of());
     Set<String> shared = providers.stream().map(Foreign::name).collect(Collectors.toSet());
     Set<String> wanted = new HashSet<>();
@@ -286,6 +289,20 @@ public final class BindyBridge implements AutoCloseable {
   }
 
   /**
+   * Follows Bindy's resources no more if their definitions are going. To be asked after a look at
+   * them and before anything is made of it: they go one kind after the other.
+   */
+  private boolean endsWithDefinitions() {
+    if (installed().equals(definitions)) {
+      return false;
+    }
+    theirs.forEach(SharedIndexInformer::close);
+    theirs.clear();
+    isLeft = false;
+    return true;
+  }
+
+  /**
    * Makes what the resources of one namespace ask for.
    *
    * @param wanted gets the keys of all that
@@ -294,7 +311,8 @@ public final class BindyBridge implements AutoCloseable {
     Translation translation =
         new Translation(anew.made().stream().map(this::asItIsCalled).toList(), anew.cannot());
     Map<String, String> cannot = new HashMap<>(translation.cannot());
-    for (Made made : translation.made()) {
+    Comparator<Made> holdersFirst = Comparator.comparing(made -> !isThere(made));
+    for (Made made : translation.made().stream().sorted(holdersFirst).toList()) {
       if (wanted.add(key(made.kind(), made.namespace(), made.name()))) {
         apply(made, cannot);
       } else {
@@ -302,6 +320,12 @@ public final class BindyBridge implements AutoCloseable {
       }
     }
     sources.forEach(foreign -> mirror.tell(foreign, translation, cannot, this::find));
+  }
+
+  /** Whether what has its name was made of the same resources. */
+  private boolean isThere(Made made) {
+    GenericKubernetesResource there = find(made);
+    return there != null && annotation(there, OF).equals(Optional.of(sources(made)));
   }
 
   /** A zone that is on a cluster keeps its resource, on however many clusters it is now. */
@@ -366,6 +390,9 @@ public final class BindyBridge implements AutoCloseable {
             "there is a %s %s of zonekeeper.dev already".formatted(made.kind(), made.name()));
         return;
       }
+      if (there != null) {
+        resource.getMetadata().getLabels().putAll(made.keptOf(there.getMetadata().getLabels()));
+      }
       GenericKubernetesResource now =
           client
               .resource(resource)
@@ -405,13 +432,7 @@ public final class BindyBridge implements AutoCloseable {
             .filter(one -> one.getKind().equals(Translation.INLINE) || !hasSource(one))
             .filter(one -> !isOfInstancesAndHasZones(one))
             .toList();
-    if (others.isEmpty()) {
-      return;
-    }
-    if (!installed().equals(definitions)) {
-      theirs.forEach(SharedIndexInformer::close);
-      theirs.clear();
-      isLeft = false;
+    if (others.isEmpty() || endsWithDefinitions()) {
       return;
     }
     for (GenericKubernetesResource one : others) {

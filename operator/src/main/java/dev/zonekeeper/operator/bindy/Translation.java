@@ -62,6 +62,19 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       return kind().equals("Bind9Instance") ? by.subList(0, 1) : by;
     }
 
+    /**
+     * The labels that it keeps of those that it has now. A record stays in its zone while it names
+     * one that Bindy has no resource for: ours may have outlasted that.
+     */
+    Map<String, String> keptOf(Map<String, String> now) {
+      boolean stays =
+          kind().endsWith("Record")
+              && zoneNamedBy(by.getFirst()).isPresent()
+              && !manifest.at("/metadata/labels").has(ZONE)
+              && now.containsKey(ZONE);
+      return stays ? Map.of(ZONE, now.get(ZONE)) : Map.of();
+    }
+
     Made called(String name) {
       ObjectNode same = manifest.deepCopy();
       ((ObjectNode) same.get("metadata")).put("name", name);
@@ -108,6 +121,10 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       made.add(new Made(shared, List.of(provider)));
     }
     return new Translation(made, Map.of());
+  }
+
+  private static Optional<String> zoneNamedBy(Foreign record) {
+    return record.text("zoneRef", "zone");
   }
 
   private static int replicas(Foreign cluster, String role) {
@@ -247,10 +264,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       for (JsonNode one : zone.field("records")) {
         String owner = one.path("name").asText("").isEmpty() ? "@" : one.path("name").asText();
         String type = one.path("type").asText().toUpperCase(Locale.ROOT);
-        String name =
-            String.join("-", zone.name(), owner, type)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^a-z0-9]+", "-");
+        String name = Names.ofResource(zone.name(), owner, type);
         int number = seen.merge(name, 1, Integer::sum);
         ObjectNode manifest =
             manifest(
@@ -347,7 +361,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
 
     private void record(Foreign record) {
       Map<String, String> labels = new TreeMap<>(record.labels());
-      Optional<String> zone = record.text("zoneRef", "zone");
+      Optional<String> zone = zoneNamedBy(record);
       if (zone.isPresent()) {
         String named = Names.relative(zone.get());
         all.stream()

@@ -240,9 +240,25 @@ class TranslationTest {
 
     assertThat(names())
         .containsExactly(
-            "DNSRecordSet z-mx", "DNSRecordSet z-a-b-txt", "DNSRecordSet z-a-b-txt-2", "DNSZone z");
-    assertThat(spec("DNSRecordSet", "z-mx").toString())
+            "DNSRecordSet z-mx-e6e37d2d",
+            "DNSRecordSet z-a-b-txt-cde645b3",
+            "DNSRecordSet z-a-b-txt-a7b18643",
+            "DNSZone z");
+    assertThat(spec("DNSRecordSet", "z-mx-e6e37d2d").toString())
         .isEqualTo("{\"name\":\"@\",\"type\":\"MX\",\"ttl\":60,\"values\":[\"10 m\"]}");
+  }
+
+  @Test
+  void records_of_two_zones_never_share_a_resource_and_its_name_is_never_too_long() {
+    String spec = "clusterRef: prod, records: [{name: %s, type: A}, {name: %<s, type: A}]";
+    add("DNSZone", "shop", "", spec.formatted("dev-api"));
+    add("DNSZone", "shop-dev", "", spec.formatted("api"));
+    add("DNSZone", "s".repeat(63), "", spec.formatted("long.".repeat(48) + "name"));
+
+    assertThat(translated().made().stream().map(Made::name))
+        .hasSize(9)
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.length() <= 253);
   }
 
   @Test
