@@ -186,6 +186,27 @@ class DeclaredRecordsTest {
   }
 
   @Test
+  void what_the_server_would_drop_without_a_word_is_not_published() {
+    String ds = "name: child, type: DS, values: ['1 13 2 %s']".formatted("ab".repeat(32));
+    operator.apply(record("DNSRecordSet", "moved", "name: moved, type: DNAME, values: [a.test.]"));
+    operator.awaitReason("DNSRecordSet", "moved", "Published");
+    operator.apply(
+        record("DNSRecordSet", "moved-again", "name: moved, type: DNAME, values: [b.test.]"),
+        record("DNSRecordSet", "two", "name: two, type: CNAME, values: [a.test., b.test.]"),
+        record("DNSRecordSet", "ds", ds));
+
+    operator.awaitReason("DNSRecordSet", "moved-again", "Conflict");
+    operator.awaitReason("DNSRecordSet", "two", "InvalidRecord");
+    operator.awaitReason("DNSRecordSet", "ds", "Refused");
+    awaitAnswer("moved.example.com", "DNAME", "a.test.");
+
+    operator.apply(record("DNSRecordSet", "child", "name: child, type: NS, values: [ns.test.]"));
+
+    operator.awaitReason("DNSRecordSet", "ds", "Published");
+    assertThat(server.ask("child.example.com", "DS")).hasSize(1);
+  }
+
+  @Test
   void what_others_write_stays_and_what_they_change_of_the_declared_is_put_right() {
     operator.apply(record("ARecord", "beside", "name: beside, ipv4Addresses: [192.0.2.1]"));
     operator.awaitReason("ARecord", "beside", "Published");

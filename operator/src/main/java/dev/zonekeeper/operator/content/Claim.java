@@ -61,6 +61,11 @@ public record Claim(String by, SetKey key, long ttl, List<Record> records) {
       records.add(record);
       size += record.toWire(Section.ANSWER).length;
     }
+    if (key.isSingleton() && records.stream().distinct().count() > 1) {
+      throw new IllegalArgumentException(
+          "expected one record of type %s, found %d"
+              .formatted(Type.string(key.type()), records.size()));
+    }
     if (size > LARGEST_SET) {
       throw new IllegalArgumentException(
           "expected at most %d octets of records, found %d".formatted(LARGEST_SET, size));

@@ -98,25 +98,26 @@ public record Declared(
         if (!there.isEmpty() && !there.equals(Set.of(Type.CNAME))) {
           return conflict(key, there.iterator().next());
         }
-        RecordSet same = sets.get(key);
-        if (same != null && !same.records().containsAll(claim.records())) {
-          return conflict(key, Type.CNAME);
-        }
       } else if (there.contains(Type.CNAME)) {
         return conflict(key, Type.CNAME);
+      }
+      RecordSet same = sets.get(key);
+      if (key.isSingleton() && same != null && !same.records().containsAll(claim.records())) {
+        return conflict(key, "a name has one such record");
       }
       return Optional.empty();
     }
 
     private Optional<Refusal> conflict(SetKey key, int type) {
+      return conflict(
+          new SetKey(key.name(), type), "an alias (CNAME) is the only record of its name");
+    }
+
+    private Optional<Refusal> conflict(SetKey older, String rule) {
+      String who = String.join(", ", by.get(older).stream().sorted().toList());
       return Optional.of(
           new Refusal(
-              "Conflict",
-              "%s, which is older, declares %s, and an alias (CNAME) is the only record of its name"
-                  .formatted(
-                      String.join(
-                          ", ", by.get(new SetKey(key.name(), type)).stream().sorted().toList()),
-                      new SetKey(key.name(), type))));
+              "Conflict", "%s, which is older, declares %s, and %s".formatted(who, older, rule)));
     }
   }
 }

@@ -26,6 +26,11 @@ public record SetKey(Name name, int type) implements Comparable<SetKey> {
     }
   }
 
+  /** Whether a second record would take the place of the first (RFC 2181 10.1, RFC 6672 2.4). */
+  boolean isSingleton() {
+    return type == Type.CNAME || type == Type.DNAME;
+  }
+
   @Override
   public int compareTo(SetKey other) {
     return ORDER.compare(this, other);
