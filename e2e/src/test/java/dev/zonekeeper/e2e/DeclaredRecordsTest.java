@@ -186,6 +186,19 @@ class DeclaredRecordsTest {
   }
 
   @Test
+  void an_older_one_that_is_given_a_name_does_not_take_away_what_is_there() {
+    operator.apply(record("CNAMERecord", "elder", "name: elder, target: www.example.com."));
+    operator.awaitReason("CNAMERecord", "elder", "Published");
+    operator.apply(record("TXTRecord", "holder", "name: held, text: [here]"));
+    operator.awaitReason("TXTRecord", "holder", "Published");
+
+    operator.apply(record("CNAMERecord", "elder", "name: held, target: www.example.com."));
+
+    operator.awaitReason("CNAMERecord", "elder", "Conflict");
+    assertThat(server.ask("held.example.com", "TXT")).hasSize(1);
+  }
+
+  @Test
   void what_the_server_would_drop_without_a_word_is_not_published() {
     String ds = "name: child, type: DS, values: ['1 13 2 %s']".formatted("ab".repeat(32));
     operator.apply(record("DNSRecordSet", "moved", "name: moved, type: DNAME, values: [a.test.]"));

@@ -107,7 +107,7 @@ record ZoneClaims(
 
   /**
    * Puts them together. A mistake in a record that was good takes nothing out of the zone: what it
-   * was about stays as it is.
+   * was about stays as it is. Nor does an older resource that is given the name of a younger one.
    */
   Declared declared(Name zone, ZoneContent content) {
     Set<SetKey> nobodys = new HashSet<>(content.kept().sets());
@@ -119,7 +119,10 @@ record ZoneClaims(
         doubtful.addAll(content.partOf(by, () -> mayHaveHad(zone, record, nobodys)));
       }
     }
-    return Declared.of(zone, claims, doubtful);
+    Set<SetKey> there = content.kept().sets();
+    Comparator<Claim> newOnesLast =
+        Comparator.comparing(claim -> !claim.by().equals(OF_ZONE) && !there.contains(claim.key()));
+    return Declared.of(zone, claims.stream().sorted(newOnesLast).toList(), doubtful);
   }
 
   /** What has never been changed never was in the zone. */

@@ -117,7 +117,7 @@ public record Declared(
       String who = String.join(", ", by.get(older).stream().sorted().toList());
       return Optional.of(
           new Refusal(
-              "Conflict", "%s, which is older, declares %s, and %s".formatted(who, older, rule)));
+              "Conflict", "%s, which was first, declares %s, and %s".formatted(who, older, rule)));
     }
   }
 }
