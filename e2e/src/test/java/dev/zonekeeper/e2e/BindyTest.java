@@ -5,11 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.zonekeeper.kubernetes.ApiServer;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.Watchable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -279,7 +288,7 @@ class BindyTest {
 
   /** One on two clusters gets a resource for each, called by both. */
   @ParameterizedTest
-  @CsvSource({"p, true", "q, false"})
+  @CsvSource({"p, false", "q, true"})
   void of_two_that_ask_for_one_name_it_stays_with_who_has_it(String name, boolean isSingleFirst) {
     List<String> zones = List.of(name + "-later", name);
     List<String> specs =
@@ -297,6 +306,60 @@ class BindyTest {
         .untilAsserted(() ->
             assertThat(operator.getIn("bindy", THEIRS, "DNSZone", zones.get(1 - first)).toString())
                 .contains("another resource asks for a DNSZone of this name"));
+  }
+
+  /** Namespaces are gone through by their names; this one comes before that of the other tests. */
+  @Test
+  void a_namespace_with_much_to_make_does_not_keep_others_waiting() {
+    String records =
+        IntStream.range(0, 150)
+            .mapToObj("{name: r%d, type: A, values: [192.0.2.1]}"::formatted)
+            .collect(Collectors.joining(", "));
+    String many = theirs("DNSZone", "many", "records: [%s]".formatted(records));
+    operator.namespace("a-lot");
+    operator.stop();
+    operator.applyIn("a-lot", many);
+    operator.apply(theirs("CNAMERecord", "few", "name: few, target: one.example."));
+    var ours = operator.client().genericKubernetesResources(OURS, "CNAMERecord");
+    var sets = operator.client().genericKubernetesResources(OURS, "DNSRecordSet");
+
+    try (var few = new Firsts(ours.inNamespace("bindy").withField("metadata.name", "few"));
+        var lot = new Firsts(sets.inNamespace("a-lot"))) {
+      operator.start();
+
+      await().atMost(OperatorOnApi.SOON).until(() -> lot.versions.size() == 150);
+      await().atMost(OperatorOnApi.SOON).until(() -> few.versions.size() == 1);
+      assertThat(few.versions.first()).isLessThan(lot.versions.last());
+    }
+    operator.removeIn("a-lot", many);
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .until(() -> sets.inNamespace("a-lot").list().getItems().isEmpty());
+  }
+
+  /** The versions with which resources are made; they count up through all that etcd keeps. */
+  private static final class Firsts implements Watcher<GenericKubernetesResource>, AutoCloseable {
+    private final NavigableSet<Long> versions = new ConcurrentSkipListSet<>();
+    private final Watch watch;
+
+    Firsts(Watchable<GenericKubernetesResource> those) {
+      watch = those.watch(this);
+    }
+
+    @Override
+    public void eventReceived(Action action, GenericKubernetesResource one) {
+      if (action == Action.ADDED) {
+        versions.add(Long.valueOf(one.getMetadata().getResourceVersion()));
+      }
+    }
+
+    @Override
+    public void onClose(WatcherException cause) {}
+
+    @Override
+    public void close() {
+      watch.close();
+    }
   }
 
   @Test

@@ -33,6 +33,28 @@ class OperatorKilledTest {
     return "z%d.example".formatted(number);
   }
 
+  /** Its roles go with a namespace; this API server has no controller that would see to that. */
+  @Test
+  void the_next_one_begins_without_a_namespace_that_is_gone_and_anew_when_that_is_back(
+      ApiServer api) throws IOException {
+    try (OperatorOnApi operator = OperatorOnApi.in(api, "stays", "goes")) {
+      operator.stop();
+      operator.deleteIn("goes", "rbac.authorization.k8s.io/v1", "RoleBinding", "stays-operator");
+      operator.awaitRights("goes", false);
+
+      operator.start();
+
+      operator.apply(manifest("TXTRecord", "seen", "name: seen, text: [a]"));
+      operator.awaitReason("TXTRecord", "seen", "NotSelected");
+      assertThat(operator.isHealthy()).isTrue();
+
+      operator.applyIn(null, operator.chart("{}"));
+      operator.awaitRights("goes", true);
+
+      assertThat(operator.isHealthy()).isFalse();
+    }
+  }
+
   @Test
   void the_next_one_leaves_nothing_half_done_with_one_update_for_a_zone(
       ApiServer api, @TempDir Path folder) throws IOException {

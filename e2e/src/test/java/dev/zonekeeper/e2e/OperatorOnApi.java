@@ -89,7 +89,41 @@ final class OperatorOnApi implements AutoCloseable {
     namespace(namespace);
     watched.forEach(this::namespace);
     applyIn(null, chart("{}"));
+    watched.forEach(one -> awaitRights(one, true));
     start();
+  }
+
+  /** The API server goes by roles a moment after they have come or gone. */
+  void awaitRights(String where, boolean has) {
+    Map<String, Object> spec =
+        Map.of(
+            "user",
+            "system:serviceaccount:%s:%<s-operator".formatted(namespace),
+            "resourceAttributes",
+            Map.of(
+                "namespace",
+                where,
+                "group",
+                "zonekeeper.dev",
+                "resource",
+                "dnszones",
+                "verb",
+                "list"));
+    String reviews = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
+    await("rights in " + where)
+        .atMost(SOON)
+        .pollDelay(Duration.ZERO)
+        .until(() ->
+            client
+                    .getKubernetesSerialization()
+                    .unmarshal(client.raw(reviews, "POST", Map.of("spec", spec)), JsonNode.class)
+                    .at("/status/allowed")
+                    .asBoolean()
+                == has);
+  }
+
+  boolean isHealthy() {
+    return operator.isHealthy();
   }
 
   private void define() throws IOException {

@@ -2,6 +2,7 @@ package dev.zonekeeper.operator;
 
 import dev.zonekeeper.cluster.config.ConfigException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,13 @@ public record OperatorSettings(
   /** Whether it looks after the resources of a namespace. */
   boolean watches(String name) {
     return watched.isEmpty() || watched.contains(name);
+  }
+
+  /** The same without those of the watched namespaces, which must not be all of them. */
+  OperatorSettings without(Set<String> namespaces) {
+    Set<String> others = new HashSet<>(watched);
+    others.removeAll(namespaces);
+    return new OperatorSettings(instance, namespace, image, others, election);
   }
 
   /**

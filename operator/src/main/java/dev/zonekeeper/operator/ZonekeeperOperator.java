@@ -60,6 +60,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
   private final Resources resources = new Resources();
   private final SerialWatch serials;
   private final KubernetesClient client;
+  private final LeftOut leftOut;
   private final Api api;
   private final Operator operator;
   private final BindyBridge bindy;
@@ -69,9 +70,10 @@ public final class ZonekeeperOperator implements AutoCloseable {
   private volatile boolean isClosing;
 
   /** Registers all controllers; {@link #start} has them begin. */
-  public ZonekeeperOperator(OperatorSettings settings, Config config, InstantSource clock) {
-    this.settings = settings;
+  public ZonekeeperOperator(OperatorSettings wished, Config config, InstantSource clock) {
     this.client = client(config);
+    this.leftOut = new LeftOut(wished.watched(), client);
+    this.settings = wished.without(leftOut.namespaces());
     this.api = Api.of(config, REQUEST);
     this.operator = new Operator(this::configure);
     this.bindy = new BindyBridge(client, settings.namespace(), clock);
@@ -266,7 +268,8 @@ public final class ZonekeeperOperator implements AutoCloseable {
 
   /** Whether it sees what the API server has. */
   public boolean isHealthy() {
-    return !isActing || operator.getRuntimeInfo().allEventSourcesAreHealthy();
+    return !leftOut.isOneBack()
+        && (!isActing || operator.getRuntimeInfo().allEventSourcesAreHealthy());
   }
 
   /** Ends in order: what is under way is finished, and another replica need not wait. */

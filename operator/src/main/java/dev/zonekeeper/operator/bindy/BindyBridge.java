@@ -98,7 +98,7 @@ public final class BindyBridge implements AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private final List<SharedIndexInformer<GenericKubernetesResource>> theirs = new ArrayList<>();
   private final Map<String, SharedIndexInformer<GenericKubernetesResource>> ours = new HashMap<>();
-  private final Map<String, String> applied = new HashMap<>();
+  private final Attempts attempts = new Attempts();
   private boolean isLeft;
   private Optional<String> definitions = Optional.empty();
   private volatile boolean isClosed;
@@ -266,22 +266,27 @@ public final class BindyBridge implements AutoCloseable {
     List<Foreign> providers = byNamespace.getOrDefault("", List.of());
     Set<String> shared = providers.stream().map(Foreign::name).collect(Collectors.toSet());
     Set<String> wanted = new HashSet<>();
+    Set<String> unfinished = new HashSet<>();
     byNamespace.keySet().removeAll(failed);
     byNamespace.forEach((namespace, all) -> {
       try {
-        bring(
+        Translation translation =
             namespace.isEmpty()
                 ? Translation.ofProviders(providers, home)
-                : Translation.of(namespace, all, shared),
-            all,
-            wanted);
+                : Translation.of(namespace, all, shared);
+        if (!bring(translation, all, wanted)) {
+          unfinished.add(namespace);
+          news.release();
+        }
       } catch (RuntimeException e) {
         LOG.error("the resources of namespace {} stay as they are", namespace, e);
         failed.add(namespace);
       }
     });
-    if (!failed.contains("")) { // what providers become is in any namespace
-      removeOthers(wanted, failed);
+    attempts.retain(wanted);
+    unfinished.addAll(failed);
+    if (!unfinished.contains("")) { // what providers become is in any namespace
+      removeOthers(wanted, unfinished);
     }
     if (!failed.isEmpty()) {
       throw new IllegalStateException("it has failed for the namespaces " + failed);
@@ -306,20 +311,29 @@ public final class BindyBridge implements AutoCloseable {
    * Makes what the resources of one namespace ask for.
    *
    * @param wanted gets the keys of all that
+   * @return false: that is more than its share of a round
    */
-  private void bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
+  private boolean bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
     Translation translation =
         new Translation(anew.made().stream().map(this::asItIsCalled).toList(), anew.cannot());
     Map<String, String> cannot = new HashMap<>(translation.cannot());
+    List<Made> all = new ArrayList<>();
     Comparator<Made> holdersFirst = Comparator.comparing(made -> !isThere(made));
     for (Made made : translation.made().stream().sorted(holdersFirst).toList()) {
-      if (wanted.add(key(made.kind(), made.namespace(), made.name()))) {
-        apply(made, cannot);
+      if (wanted.add(made.key())) {
+        all.add(made);
       } else {
         tell(made, cannot, "another resource asks for a %s of this name".formatted(made.kind()));
       }
     }
-    sources.forEach(foreign -> mirror.tell(foreign, translation, cannot, this::find));
+    attempts.toTryAgain(all).forEach(this::attempt);
+    List<Made> untried = attempts.untried(all, made -> state(made, find(made)));
+    untried.stream().limit(Attempts.SHARE).forEach(this::attempt);
+    if (untried.size() > Attempts.SHARE) {
+      return false;
+    }
+    all.forEach(made -> attempts.failure(made).ifPresent(why -> tell(made, cannot, why)));
+    return mirror.tell(sources, translation, cannot, this::find);
   }
 
   /** Whether what has its name was made of the same resources. */
@@ -355,17 +369,12 @@ public final class BindyBridge implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  private static String key(String kind, String namespace, String name) {
-    return kind + "/" + namespace + "/" + name;
-  }
-
   private GenericKubernetesResource find(Made made) {
     String key = made.namespace().isEmpty() ? made.name() : made.namespace() + "/" + made.name();
     return ours.get(made.kind()).getStore().getByKey(key);
   }
 
-  private void apply(Made made, Map<String, String> cannot) {
-    String key = key(made.kind(), made.namespace(), made.name());
+  private String manifest(Made made) {
     ObjectNode manifest = made.manifest().deepCopy();
     ((ObjectNode) manifest.get("metadata"))
         .putObject("annotations")
@@ -374,20 +383,28 @@ public final class BindyBridge implements AutoCloseable {
         .put("argocd.argoproj.io/compare-options", "IgnoreExtraneous")
         .put(DEFINITIONS, definitions.orElseThrow())
         .put(OF, sources(made));
-    String text = manifest.toString();
-    GenericKubernetesResource seen = find(made);
-    if (seen != null && (text + version(seen)).equals(applied.get(key))) {
-      return;
-    }
+    return manifest.toString();
+  }
+
+  /** Another one when something else is wanted, or somebody has changed what was made. */
+  private String state(Made made, GenericKubernetesResource there) {
+    return there == null
+        ? manifest(made)
+        : manifest(made) + there.getMetadata().getGeneration() + there.getMetadata().getLabels();
+  }
+
+  private void attempt(Made made) {
+    String before = state(made, find(made));
     GenericKubernetesResource resource =
-        client.getKubernetesSerialization().unmarshal(text, GenericKubernetesResource.class);
+        client
+            .getKubernetesSerialization()
+            .unmarshal(manifest(made), GenericKubernetesResource.class);
     try {
       GenericKubernetesResource there = client.resource(resource).get();
       if (there != null && !new Foreign(there).labels().containsKey(Translation.FROM)) {
-        tell(
-            made,
-            cannot,
-            "there is a %s %s of zonekeeper.dev already".formatted(made.kind(), made.name()));
+        String why =
+            "there is a %s %s of zonekeeper.dev already".formatted(made.kind(), made.name());
+        attempts.note(made, before, Optional.of(why));
         return;
       }
       if (there != null) {
@@ -402,19 +419,15 @@ public final class BindyBridge implements AutoCloseable {
                       .withFieldManager(FIELD_MANAGER)
                       .withForce(true)
                       .build());
-      applied.put(key, text + version(now));
+      attempts.note(made, state(made, now), Optional.empty());
     } catch (KubernetesClientException refused) {
       String why =
           refused.getStatus() == null || refused.getStatus().getMessage() == null
               ? refused.getMessage()
               : refused.getStatus().getMessage();
-      tell(made, cannot, Objects.requireNonNullElse(why, "the API server refuses it"));
+      attempts.note(
+          made, before, Optional.of(Objects.requireNonNullElse(why, "the API server refuses it")));
     }
-  }
-
-  /** Another one when somebody has changed what was made. */
-  private static String version(GenericKubernetesResource one) {
-    return " " + one.getMetadata().getGeneration() + one.getMetadata().getLabels();
   }
 
   private static void tell(Made made, Map<String, String> cannot, String why) {
@@ -435,8 +448,12 @@ public final class BindyBridge implements AutoCloseable {
     if (others.isEmpty() || endsWithDefinitions()) {
       return;
     }
+    Map<String, Integer> removed = new HashMap<>();
     for (GenericKubernetesResource one : others) {
-      applied.remove(key(one));
+      if (removed.merge(one.getMetadata().getNamespace(), 1, Integer::sum) > Attempts.SHARE) {
+        news.release();
+        continue;
+      }
       Claim claim = Claim.on(one, client);
       if (claim == Claim.NONE && definitions.equals(annotation(one, DEFINITIONS))) {
         var _ = client.resource(one).delete();
@@ -489,7 +506,6 @@ public final class BindyBridge implements AutoCloseable {
 
   private void leave(GenericKubernetesResource one) {
     LOG.info("what {} came from is gone; it stays as it is", key(one));
-    applied.remove(key(one));
     var _ =
         client
             .resource(one)
@@ -499,7 +515,7 @@ public final class BindyBridge implements AutoCloseable {
   }
 
   private static String key(GenericKubernetesResource ours) {
-    return key(
+    return Translation.key(
         ours.getKind(),
         Objects.requireNonNullElse(ours.getMetadata().getNamespace(), ""),
         ours.getMetadata().getName());

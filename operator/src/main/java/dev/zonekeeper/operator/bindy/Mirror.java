@@ -13,8 +13,12 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,36 +37,63 @@ final class Mirror {
     this.clock = clock;
   }
 
-  /** Tells one, if there is news. */
-  void tell(
-      Foreign one,
+  /**
+   * Tells those of a namespace for which there is news.
+   *
+   * @return false: they may be more than its share of a round
+   */
+  boolean tell(
+      List<Foreign> all,
       Translation translation,
       Map<String, String> cannot,
       Function<Made, GenericKubernetesResource> find) {
-    try {
-      release(one);
-      if (one.resource().isMarkedForDeletion()) {
-        return;
+    Map<Foreign, Set<Made>> madeOf = new HashMap<>();
+    for (Made made : translation.made()) {
+      made.by().forEach(by -> madeOf.computeIfAbsent(by, _ -> new LinkedHashSet<>()).add(made));
+    }
+    int told = 0;
+    for (Foreign one : all) {
+      List<Made> made = List.copyOf(madeOf.getOrDefault(one, Set.of()));
+      if (tell(one, made, cannot.get(one.uid()), find) && ++told == Attempts.SHARE) {
+        return false;
       }
-      List<Made> made =
-          translation.made().stream().filter(ours -> ours.by().contains(one)).toList();
+    }
+    return true;
+  }
+
+  /** Returns whether something was written. */
+  private boolean tell(
+      Foreign one, List<Made> made, String cannot, Function<Made, GenericKubernetesResource> find) {
+    try {
+      boolean isReleased = release(one);
+      if (one.resource().isMarkedForDeletion()) {
+        return isReleased;
+      }
       ObjectNode before =
           JSON.valueToTree(one.resource().getAdditionalProperties().get("status"))
                   instanceof ObjectNode found
               ? found
               : JSON.createObjectNode();
-      ObjectNode next = status(one, made, cannot.get(one.uid()), find, before);
-      if (!next.equals(before)) {
-        write(one, next);
-      }
+      ObjectNode next = status(one, made, cannot, find, before);
+      return (isNews(next, before) && write(one, next)) || isReleased;
     } catch (KubernetesClientException e) {
       LOG.info("the status of {} {} is told later: {}", one.kind(), one.name(), e.getMessage());
+      return false;
     }
   }
 
+  /** Fields that Bindy has left there do not count, nor in how many bits a number is kept. */
+  private static boolean isNews(ObjectNode next, ObjectNode before) {
+    Comparator<JsonNode> asWritten = Comparator.comparing(JsonNode::toString);
+    return !next.propertyStream()
+        .allMatch(field -> field.getValue().equals(asWritten, before.path(field.getKey())));
+  }
+
   /** Nobody is there any more who would take them off, and a deletion would wait for ever. */
-  private void release(Foreign one) {
-    if (one.resource().getFinalizers().stream().anyMatch(f -> f.startsWith(THEIR_FINALIZERS))) {
+  private boolean release(Foreign one) {
+    boolean isHeld =
+        one.resource().getFinalizers().stream().anyMatch(f -> f.startsWith(THEIR_FINALIZERS));
+    if (isHeld) {
       var _ =
           client
               .resource(one.resource())
@@ -74,6 +105,7 @@ final class Mirror {
                 return resource;
               });
     }
+    return isHeld;
   }
 
   private ObjectNode status(
@@ -151,13 +183,17 @@ final class Mirror {
         .put("lastTransitionTime", since);
   }
 
-  private void write(Foreign one, ObjectNode status) {
+  /** Returns whether that has changed it: a definition may drop fields. */
+  private boolean write(Foreign one, ObjectNode status) {
     ObjectNode patch = JSON.createObjectNode();
     patch.set("status", status);
-    var _ =
+    GenericKubernetesResource now =
         client
             .resource(one.resource())
             .subresource("status")
             .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    return !now.getMetadata()
+        .getResourceVersion()
+        .equals(one.resource().getMetadata().getResourceVersion());
   }
 }

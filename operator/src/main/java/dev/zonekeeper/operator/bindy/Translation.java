@@ -57,6 +57,10 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       return manifest.at("/metadata/name").asText();
     }
 
+    String key() {
+      return Translation.key(kind(), namespace(), name());
+    }
+
     /** Those of them without which it goes: an instance outlives each of its zones. */
     List<Foreign> sources() {
       return kind().equals("Bind9Instance") ? by.subList(0, 1) : by;
@@ -121,6 +125,11 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       made.add(new Made(shared, List.of(provider)));
     }
     return new Translation(made, Map.of());
+  }
+
+  /** What tells a resource from all others; one of no namespace has an empty one. */
+  static String key(String kind, String namespace, String name) {
+    return kind + "/" + namespace + "/" + name;
   }
 
   private static Optional<String> zoneNamedBy(Foreign record) {
