@@ -123,6 +123,9 @@ final class LargeChanges {
 
   /** Those that may be too large at a name are all looked at, and count as of one name. */
   boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
+    if (changeTooManyAnywhere(updates)) {
+      return false;
+    }
     Map<Boolean, List<ClientUpdate>> suspected =
         updates.stream().collect(Collectors.partitioningBy(LargeChanges::mayBeTooLargeAtAName));
     if (!areSeenToChange(suspected.get(true), UpdateExtent::unweighted, MOST_AT_A_NAME)) {
@@ -132,6 +135,12 @@ final class LargeChanges {
     return looks.mayFindLongRecords(updates.getFirst().zone())
         ? areSeenToChange(updates, UpdateExtent::of, MOST)
         : areDrawnWithFew(suspected.get(false));
+  }
+
+  /** Even in an empty zone, by changing what they add: no look at their names shows that. */
+  private static boolean changeTooManyAnywhere(List<ClientUpdate> updates) {
+    return updates.stream().mapToInt(ClientUpdate::mostChanged).sum() > MOST
+        && updates.stream().mapToInt(one -> UpdateExtent.of(one.message()).records()).sum() > MOST;
   }
 
   /** Whether {@link #changeFewTogether} holds of them whatever the zone has. */

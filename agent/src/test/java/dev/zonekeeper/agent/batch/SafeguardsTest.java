@@ -11,6 +11,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -133,6 +134,23 @@ class SafeguardsTest {
             safeguards.mayGoTogether(
                 List.of(Updates.read(Updates.signed(small)), deletions(2).getLast())))
         .isFalse();
+  }
+
+  @Test
+  void what_they_change_of_their_own_records_counts_though_their_names_have_none()
+      throws Exception {
+    List<ClientUpdate> updates = new ArrayList<>();
+    for (int i = 0; i < 13; i++) {
+      Update update = new Update(NamedFixture.ZONE);
+      update.delete(Updates.name("c" + i), Type.TXT);
+      for (int n = 0; n < 29; n++) { // each has all before it written anew: 841 changes
+        update.add(new TXTRecord(Updates.name("c" + i), DClass.IN, 60 + n % 2, "" + n));
+      }
+      updates.add(Updates.read(Updates.signed(update)));
+    }
+
+    assertThat(safeguards.mayGoTogether(updates)).isFalse();
+    assertThat(safeguards.mayGoTogether(updates.subList(0, 12))).isTrue();
   }
 
   @Test
