@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,6 +46,9 @@ final class LargeChanges {
    */
   private static final int SAMPLE = 2;
 
+  /** The same for a key of which one was noticed: else it could try until it is lucky. */
+  private static final int WARY_SAMPLE = 8;
+
   /** What a name has, as a rule, at most. */
   private static final int FEW = 10;
 
@@ -55,6 +59,7 @@ final class LargeChanges {
   private static final int LEAST = 2 * UpdateExtent.MOST_OF_A_TYPE;
 
   private final ZoneLooks looks;
+  private final Set<Name> noticedKeys = ConcurrentHashMap.newKeySet();
 
   LargeChanges(ZoneLooks looks) {
     this.looks = looks;
@@ -123,7 +128,7 @@ final class LargeChanges {
 
   /** Those that may be too large at a name are all looked at, and count as of one name. */
   boolean changeFewTogether(List<ClientUpdate> updates) throws IOException, InterruptedException {
-    if (changeTooManyAnywhere(updates)) {
+    if (changeTooManyWithFew(updates)) {
       return false;
     }
     Map<Boolean, List<ClientUpdate>> suspected =
@@ -137,10 +142,15 @@ final class LargeChanges {
         : areDrawnWithFew(suspected.get(false));
   }
 
-  /** Even in an empty zone, by changing what they add: no look at their names shows that. */
-  private static boolean changeTooManyAnywhere(List<ClientUpdate> updates) {
+  /**
+   * Whether they may even if no name has more than {@link #FEW} records, which is all that a lot
+   * shows: an update can change again and again what it has added itself. The margin lets a full
+   * batch of single additions pass.
+   */
+  private static boolean changeTooManyWithFew(List<ClientUpdate> updates) {
     return updates.stream().mapToInt(ClientUpdate::mostChanged).sum() > MOST
-        && updates.stream().mapToInt(one -> UpdateExtent.of(one.message()).records()).sum() > MOST;
+        && updates.stream().mapToInt(one -> UpdateExtent.most(one.message(), FEW)).sum()
+            > MOST + LITTLE;
   }
 
   /** Whether {@link #changeFewTogether} holds of them whatever the zone has. */
@@ -161,12 +171,14 @@ final class LargeChanges {
     if (most <= MOST) {
       return true;
     }
-    int lots = Math.ceilDiv(SAMPLE * most, MOST);
+    Name key = updates.getFirst().key().name();
+    int lots = Math.ceilDiv((noticedKeys.contains(key) ? WARY_SAMPLE : SAMPLE) * most, MOST);
     Questions questions = looks.questionsOfBatch(updates.getFirst(), lots);
     for (int i = 0; i < lots; i++) {
       Name name = owner(updates, ThreadLocalRandom.current().nextInt(most));
       Optional<byte[]> answer = questions.allAt(name, Type.ANY);
       if (answer.isEmpty() || UpdateExtent.recordsAt(name, answer.get()).getAsInt() > FEW) {
+        noticedKeys.add(key);
         return false;
       }
     }

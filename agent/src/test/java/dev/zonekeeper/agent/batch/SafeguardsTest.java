@@ -154,6 +154,30 @@ class SafeguardsTest {
   }
 
   @Test
+  void a_full_batch_of_additions_goes_together() throws Exception {
+    assertThat(safeguards.mayGoTogether(additions("new", 500))).isTrue();
+  }
+
+  @Test
+  void more_is_drawn_of_a_key_that_was_noticed_with_full_names() throws Exception {
+    zone.has(IntStream.range(0, 60).boxed().flatMap(i -> texts("full" + i, 11).stream()).toList());
+    assertThat(safeguards.mayGoTogether(additions("full", 60))).isFalse();
+    assertThat(zone.questions()).isOne();
+
+    assertThat(safeguards.mayGoTogether(additions("new", 500))).isTrue();
+
+    assertThat(zone.questions()).isGreaterThan(80);
+  }
+
+  private static List<ClientUpdate> additions(String prefix, int count) throws Exception {
+    List<ClientUpdate> updates = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      updates.add(Updates.read(Updates.adding(prefix + i)));
+    }
+    return updates;
+  }
+
+  @Test
   void names_that_are_deleted_together_take_one_question_each() throws Exception {
     assertThat(safeguards.mayGoTogether(deletions(8))).isTrue();
 
