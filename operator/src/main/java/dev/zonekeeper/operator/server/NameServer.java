@@ -38,8 +38,11 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
   /** An update may wait for the next leader. */
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
-  /** All of a large zone. Whoever asks has seen that the server answers. */
+  /** All of a large zone. */
   private static final Duration TRANSFER = Duration.ofMinutes(5);
+
+  /** Before a transfer, and within one; it may wait for the next leader, or for other transfers. */
+  private static final Duration SILENCE = Duration.ofSeconds(15);
 
   private static final Duration QUICK_ANSWER = Duration.ofSeconds(3);
 
@@ -96,7 +99,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
       ZoneTransferIn transfer =
           ZoneTransferIn.newAXFR(zone, at, key.map(TsigKey::tsig).orElse(null));
       transfer.setTimeout(TRANSFER);
-      transfer.run(new Taker(each));
+      Transfer.run(transfer, SILENCE, each);
     } catch (ZoneTransferException refused) {
       throw refusedTransfer(zone, refused);
     } catch (IOException silent) {
@@ -199,25 +202,5 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
                 Addresses.format(at),
                 Objects.requireNonNullElse(silent.getMessage(), "it cannot be reached")),
         silent);
-  }
-
-  /** Takes a full transfer; another was not asked for. */
-  private record Taker(Consumer<Record> each) implements ZoneTransferIn.ZoneTransferHandler {
-    @Override
-    public void startAXFR() {}
-
-    @Override
-    public void startIXFR() {}
-
-    @Override
-    public void startIXFRDeletes(Record soa) {}
-
-    @Override
-    public void startIXFRAdds(Record soa) {}
-
-    @Override
-    public void handleRecord(Record record) {
-      each.accept(record);
-    }
   }
 }
