@@ -206,17 +206,23 @@ class DeclaredRecordsTest {
     operator.apply(
         record("DNSRecordSet", "moved-again", "name: moved, type: DNAME, values: [b.test.]"),
         record("DNSRecordSet", "two", "name: two, type: CNAME, values: [a.test., b.test.]"),
-        record("DNSRecordSet", "ds", ds));
+        record("DNSRecordSet", "ds", ds),
+        record("DNSRecordSet", "own-ds", ds.replace("child", "'@'")),
+        record("DNSRecordSet", "wild", "name: '*.w', type: NS, values: [ns.test.]"));
 
     operator.awaitReason("DNSRecordSet", "moved-again", "Conflict");
     operator.awaitReason("DNSRecordSet", "two", "InvalidRecord");
-    operator.awaitReason("DNSRecordSet", "ds", "Refused");
+    for (String dropped : new String[] {"ds", "own-ds", "wild"}) {
+      operator.awaitReason("DNSRecordSet", dropped, "Refused");
+    }
     awaitAnswer("moved.example.com", "DNAME", "a.test.");
 
     operator.apply(record("DNSRecordSet", "child", "name: child, type: NS, values: [ns.test.]"));
 
     operator.awaitReason("DNSRecordSet", "ds", "Published");
     assertThat(server.ask("child.example.com", "DS")).hasSize(1);
+    operator.delete("DNSRecordSet", "own-ds");
+    operator.delete("DNSRecordSet", "wild");
   }
 
   @Test

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Type;
 
 /**
  * Keeps one zone as it is declared: looks, compares, changes, and looks again when the zone has
@@ -33,6 +34,15 @@ final class ZoneContent {
   private static final Duration TELL_AGAIN = Duration.ofSeconds(30);
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  /** No server drops these without a word, but beside an alias, which {@link Difference} knows. */
+  private static final Set<Integer> PLAIN =
+      Set.of(Type.A, Type.AAAA, Type.CNAME, Type.MX, Type.TXT, Type.SRV, Type.CAA, Type.PTR);
+
+  private static final Refusal DROPPED =
+      new Refusal(
+          "Refused",
+          "the server says NOERROR, and then does not have these records; BIND does so with a DS record that is of no delegation, for instance");
 
   private final Name zone;
   private Kept kept;
@@ -150,6 +160,7 @@ final class ZoneContent {
     Set<SetKey> before = kept.sets();
     declared.inDoubt().stream().filter(before::contains).forEach(next::add);
     List<SetKey> repaired = List.of();
+    List<SetKey> dropped = List.of();
     long serialNow = now.soa().getSerial();
     if (!changes.isEmpty() || soa.isPresent()) {
       Kept both = kept.and(kept.next(next, declared, nextParts, _ -> false, now));
@@ -167,6 +178,7 @@ final class ZoneContent {
       refused = all;
       serialNow = at.soa(zone).getSerial();
       toldAt = 0;
+      dropped = dropped(changes);
       if (declared.equals(last)) {
         repaired =
             changes.stream()
@@ -196,7 +208,25 @@ final class ZoneContent {
     parts = nextParts;
     Map<SetKey, Refusal> notThere = new HashMap<>(refused);
     notThere.putAll(difference.inTheWay());
-    return new Outcome(notThere, repaired, serialNow);
+    dropped.forEach(key -> notThere.put(key, DROPPED));
+    return new Outcome(
+        notThere, repaired.stream().filter(key -> !notThere.containsKey(key)).toList(), serialNow);
+  }
+
+  /** Those that the server has not refused, and does not have (RFC 2136 3.4.2.2). */
+  private List<SetKey> dropped(List<Change> sent) throws ServerFailure {
+    List<Change> unusual =
+        sent.stream()
+            .filter(one -> one.to().isPresent() && !PLAIN.contains(one.key().type()))
+            .filter(one -> !refused.containsKey(one.key()))
+            .toList();
+    if (unusual.isEmpty()) {
+      return List.of();
+    }
+    ZoneCopy after =
+        server.copy(
+            zone, unusual.stream().map(one -> one.key().name()).collect(Collectors.toSet()));
+    return unusual.stream().filter(one -> !after.has(one)).map(Change::key).toList();
   }
 
   /** A set that was sent without an answer, and is not there, may be somebody else's by now. */

@@ -65,7 +65,6 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
       boolean isOwn = before.sets().contains(key) || takesOver.test(key);
       Optional<Refusal> no =
           against(key, gone, now)
-              .or(() -> withoutDelegation(key, declared, gone, now))
               .or(() -> isOwn ? Optional.empty() : others(key, set.getValue(), now));
       if (no.isPresent()) {
         inTheWay.put(key, no.get());
@@ -93,19 +92,6 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
             "NameInUse",
             "the zone has other records of %s, which no resource declares and which would be lost: declare them, too, or take them away, or let this one take over (annotation zonekeeper.dev/take-over: \"true\")"
                 .formatted(key)));
-  }
-
-  /** BIND answers NOERROR to a DS record at a name without NS records, and drops it. */
-  private static Optional<Refusal> withoutDelegation(
-      SetKey key, Declared declared, Set<SetKey> gone, ZoneCopy now) {
-    SetKey servers = new SetKey(key.name(), Type.NS);
-    if (key.type() != Type.DS
-        || declared.sets().containsKey(servers)
-        || (now.at(servers) != null && !gone.contains(servers))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Refusal("Refused", "a DS record is for a delegation, and the zone has no " + servers));
   }
 
   /**
