@@ -13,9 +13,10 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /**
- * Gives a key a rest when {@code named} has had to take back many changes at one name. It passes
- * them all for each of them, seconds for 10,000, while other zones wait; and as the zone is then
- * what it was, the same short message can come again at once. Thread-safe.
+ * Gives a key a rest when {@code named} has had to take back many changes: those at one name it
+ * passes all for each of them, and some records are costly to delete at any. That can take seconds,
+ * while other zones wait; and as the zone is then what it was, the same short message can come
+ * again at once. Thread-safe.
  */
 final class Rollbacks {
   /**
@@ -23,6 +24,9 @@ final class Rollbacks {
    * many more {@link KeptVersions}.
    */
   static final int MANY = 1_000;
+
+  /** Changes at all names. To delete so many records with long names in them takes up to 1 s. */
+  static final int MANY_IN_ALL = 2_500;
 
   /** Nobody asks why named has taken less. */
   static final Duration SLOW = Duration.ofMillis(200);
@@ -49,7 +53,7 @@ final class Rollbacks {
     return new NotSentException("named has just had to take back many changes of this key");
   }
 
-  /** Whether its key rests, and it may change many records of a name. The others go on. */
+  /** Whether its key rests, and it may change many records. The others go on. */
   boolean holds(ClientUpdate update) {
     if (restsUntil.isEmpty()) {
       return false;
@@ -69,7 +73,7 @@ final class Rollbacks {
     long ended = nanoTime.getAsLong();
     long rest = REST * (ended - begun);
     try {
-      if (ended - begun >= SLOW.toNanos() && changeManyAtAName(updates)) {
+      if (ended - begun >= SLOW.toNanos() && changeMany(updates)) {
         restsUntil.compute(
             updates.getFirst().key().name(),
             (_, until) -> {
@@ -85,15 +89,15 @@ final class Rollbacks {
   }
 
   /** So they do where no answer shows what the name has, as below a delegation. */
-  private boolean changeManyAtAName(List<ClientUpdate> updates)
-      throws IOException, InterruptedException {
+  private boolean changeMany(List<ClientUpdate> updates) throws IOException, InterruptedException {
     Questions questions = looks.questionsOfBatch(updates.getFirst(), 1);
     for (ClientUpdate update : updates) {
       UpdateExtent extent = UpdateExtent.of(update.message());
       if (!questions.allAt(suspects(update), Type.ANY, extent::take)) {
         return !questions.wereTooSlow();
       }
-      if (!withMany(update.zone(), extent.ofEach()).isEmpty()) {
+      Map<Name, Integer> changes = extent.ofEach();
+      if (areManyInAll(changes) || !withMany(update.zone(), changes).isEmpty()) {
         return true;
       }
     }
@@ -101,7 +105,12 @@ final class Rollbacks {
   }
 
   private List<Name> suspects(ClientUpdate update) {
-    return withMany(update.zone(), UpdateExtent.mostOfEach(update.message()));
+    Map<Name, Integer> most = UpdateExtent.mostOfEach(update.message());
+    return areManyInAll(most) ? List.copyOf(most.keySet()) : withMany(update.zone(), most);
+  }
+
+  private static boolean areManyInAll(Map<Name, Integer> changes) {
+    return changes.values().stream().mapToLong(Integer::longValue).sum() >= MANY_IN_ALL;
   }
 
   private List<Name> withMany(Name zone, Map<Name, Integer> changes) {

@@ -251,8 +251,8 @@ final class Safeguards {
   /**
    * Waits until those that were let through may go to named as one: large changes of one key in a
    * few zones would take all of its threads, and so would little ones in many. Without rights they
-   * change nothing. A long message that is given up keeps its place for as long as named may work
-   * on it.
+   * change nothing. A long message that is given up, or one that may change much at several names,
+   * keeps its place for as long as named may work on it.
    */
   PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates, byte[] message)
       throws NotSentException, InterruptedException {
@@ -263,9 +263,17 @@ final class Safeguards {
     int work = Math.clamp(LargeChanges.work(updates) + more, least, LargeChanges.MOST);
     PlacesOfKeys places = work > LargeChanges.LITTLE ? working : workingLittle;
     var place = places.take(first, hasRights(first) ? work : 0);
-    return message.length > SHORT || mayMeetLongRecords || more > LargeChanges.LITTLE
+    return message.length > SHORT
+            || mayMeetLongRecords
+            || more > LargeChanges.LITTLE
+            || updates.stream().anyMatch(Safeguards::mayChangeMuch)
         ? () -> doubts.whenOver(message, place::close)
         : place;
+  }
+
+  /** What may be changed at two names is not much: {@link LargeChanges#MOST_AT_A_NAME} at each. */
+  private static boolean mayChangeMuch(ClientUpdate update) {
+    return update.mostChanged() >= Rollbacks.MANY_IN_ALL && update.names().size() > 2;
   }
 
   private boolean hasRights(ClientUpdate update) {

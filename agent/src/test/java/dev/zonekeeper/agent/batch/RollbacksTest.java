@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.agent.named.NamedFixture;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.Replies;
 import dev.zonekeeper.dns.net.Exchanger;
@@ -11,15 +12,20 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /** As {@link Safeguards} applies them. */
 class RollbacksTest {
@@ -105,6 +111,26 @@ class RollbacksTest {
     send(deletion, Rcode.REFUSED, LONG);
 
     assertThat(isHeld(deletion)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, false", "100, true"})
+  void also_at_many_names(int each, boolean rests) throws Exception {
+    Update update = new Update(NamedFixture.ZONE);
+    List<TXTRecord> records = new ArrayList<>();
+    for (int name = 0; name < 25; name++) {
+      update.delete(Updates.name("n" + name), Type.TXT);
+      for (int i = 0; i < each; i++) {
+        records.add(new TXTRecord(Updates.name("n" + name), DClass.IN, 60, "" + i));
+      }
+    }
+    zone.has(records);
+    ClientUpdate wide = Updates.read(Updates.signed(update));
+
+    send(wide, Rcode.SERVFAIL, LONG);
+
+    assertThat(isHeld(wide)).isEqualTo(rests);
+    assertThat(isHeld(small)).isFalse();
   }
 
   @Test

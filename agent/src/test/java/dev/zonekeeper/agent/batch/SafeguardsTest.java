@@ -410,7 +410,18 @@ class SafeguardsTest {
   /** Else one key would give named the next one each time that it has waited for the last. */
   @Test
   void a_long_message_that_is_given_up_keeps_its_place_until_named_answers() throws Exception {
-    ClientUpdate large = Updates.read(Updates.signed(adding(2_000)));
+    keepsItsPlace(Updates.read(Updates.signed(adding(2_000))));
+  }
+
+  @Test
+  void so_does_a_short_one_that_deletes_many_rrsets() throws Exception {
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), Type.RP));
+
+    keepsItsPlace(Updates.read(Updates.signed(update)));
+  }
+
+  private void keepsItsPlace(ClientUpdate large) throws Exception {
     try (var _ = safeguards.placeAtNamed(List.of(large), large.message())) {
       assertThatThrownBy(() -> doubts.exchange(large.message(), Duration.ZERO))
           .isInstanceOf(OutcomeUnknownException.class);
