@@ -5,6 +5,8 @@ import dev.zonekeeper.dns.UpdateExtent;
 import dev.zonekeeper.dns.net.NotSentException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,15 +90,27 @@ final class Rollbacks {
     }
   }
 
-  /** So they do where no answer shows what the name has, as below a delegation. */
+  /**
+   * So they do where no answer shows what the name has, as below a delegation. If named is too slow
+   * to tell of all names, those of which it has told stand for the others.
+   */
   private boolean changeMany(List<ClientUpdate> updates) throws IOException, InterruptedException {
     Questions questions = looks.questionsOfBatch(updates.getFirst(), 1);
     for (ClientUpdate update : updates) {
       UpdateExtent extent = UpdateExtent.of(update.message());
-      if (!questions.allAt(suspects(update), Type.ANY, extent::take)) {
-        return !questions.wereTooSlow();
+      List<Name> names = new ArrayList<>(suspects(update));
+      Collections.shuffle(names);
+      int seen = 0;
+      while (seen < names.size()
+          && questions.allAt(List.of(names.get(seen)), Type.ANY, extent::take)) {
+        seen++;
       }
       Map<Name, Integer> changes = extent.ofEach();
+      if (seen < names.size()) {
+        long atThose = names.stream().limit(seen).mapToLong(changes::get).sum();
+        return !questions.wereTooSlow()
+            || (seen > 0 && atThose * names.size() / seen >= MANY_IN_ALL);
+      }
       if (areManyInAll(changes) || !withMany(update.zone(), changes).isEmpty()) {
         return true;
       }

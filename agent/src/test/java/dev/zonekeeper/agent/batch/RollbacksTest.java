@@ -114,8 +114,8 @@ class RollbacksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"99, false", "100, true"})
-  void also_at_many_names(int each, boolean rests) throws Exception {
+  @CsvSource({"99, 0, false", "100, 0, true", "99, 400, false", "100, 400, true"})
+  void also_at_many_names(int each, int millisOfAQuestion, boolean rests) throws Exception {
     Update update = new Update(NamedFixture.ZONE);
     List<TXTRecord> records = new ArrayList<>();
     for (int name = 0; name < 25; name++) {
@@ -127,7 +127,9 @@ class RollbacksTest {
     zone.has(records);
     ClientUpdate wide = Updates.read(Updates.signed(update));
 
+    zone.onQuestion(() -> now.addAndGet(Duration.ofMillis(millisOfAQuestion).toNanos()));
     send(wide, Rcode.SERVFAIL, LONG);
+    zone.onQuestion(() -> {});
 
     assertThat(isHeld(wide)).isEqualTo(rests);
     assertThat(isHeld(small)).isFalse();
