@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -388,6 +389,20 @@ class DeclaredKeysTest {
     assertThat(Certificate.read(folder.resolve("live/example.com/cert.pem")).names())
         .containsExactly(ZONE);
     assertThat(add(key, ZONE, "certbot", "TXT")).contains(REFUSED);
+  }
+
+  @Test
+  void more_keys_than_may_be_worked_on_at_a_time_all_come_and_go() {
+    List<String> names = IntStream.range(0, 20).mapToObj(i -> "host-" + i).toList();
+    operator.stop();
+    names.forEach(
+        name -> operator.apply(manifest("UpdateKey", name, "grants: [{zoneRef: example}]")));
+    operator.start();
+
+    names.forEach(name -> operator.awaitReason("UpdateKey", name, "Known"));
+
+    names.forEach(name -> operator.delete("UpdateKey", name));
+    names.forEach(name -> operator.awaitGone("UpdateKey", name));
   }
 
   @Test

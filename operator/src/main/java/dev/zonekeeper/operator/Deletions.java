@@ -42,7 +42,7 @@ final class Deletions {
             .toList();
     Duration left = Duration.between(now, times.getLast().plus(PAUSE));
     if (left.isPositive() && times.getFirst().plus(LONGEST).isAfter(now)) {
-      throw new NotReady(Strangers.WAITING, "more zones may be deleted with it", left);
+      throw new NotReady(Shares.WAITING, "more zones may be deleted with it", left);
     }
   }
 }

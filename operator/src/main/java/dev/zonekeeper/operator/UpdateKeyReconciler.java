@@ -51,9 +51,13 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private static final Duration SOON = Duration.ofSeconds(1);
   private static final Duration LOOK = Duration.ofHours(1);
 
+  /** Keys wait for each other, and for the one Secret of their cluster. */
+  private static final int AT_A_TIME = 12;
+
   private final Resources resources;
+  private final Shares threads;
   private final Clusters clusters;
-  private final Strangers strangers;
+  private final Shares strangers;
   private final KubernetesClient client;
   private final Set<String> watched;
   private final Events events;
@@ -65,13 +69,14 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   UpdateKeyReconciler(
       Resources resources,
       Clusters clusters,
-      Strangers strangers,
+      Shares strangers,
       KubernetesClient client,
       Set<String> watched,
       Events events,
       InstantSource clock) {
     this.watched = Set.copyOf(watched);
     this.resources = resources;
+    this.threads = new Shares(resources, AT_A_TIME);
     this.clusters = clusters;
     this.strangers = strangers;
     this.client = client;
@@ -93,9 +98,17 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       throws InterruptedException {
     resources.awaitComplete();
     try {
+      return threads.with(key, () -> bringOrTell(key, context));
+    } catch (NotReady waits) {
+      return UpdateControl.<UpdateKey>noUpdate().rescheduleAfter(waits.pause());
+    }
+  }
+
+  private UpdateControl<UpdateKey> bringOrTell(UpdateKey key, Context<UpdateKey> context) {
+    try {
       return bring(key, context);
     } catch (NotReady no) {
-      if (no.reason().equals(Strangers.WAITING)) {
+      if (no.reason().equals(Shares.WAITING)) {
         return UpdateControl.<UpdateKey>noUpdate().rescheduleAfter(no.pause());
       }
       return notReady(key, no.reason(), no.getMessage(), no.pause());
@@ -496,6 +509,14 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   @Override
   public DeleteControl cleanup(UpdateKey key, Context<UpdateKey> context) throws Exception {
     resources.awaitComplete();
+    try {
+      return threads.with(key, () -> revoke(key));
+    } catch (NotReady waits) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(waits.pause());
+    }
+  }
+
+  private DeleteControl revoke(UpdateKey key) throws IOException, ConfigException {
     try {
       for (Place place : placeWas(key).map(Set::of).orElseGet(() -> placesOfZones(key))) {
         takeAway(key, place);

@@ -59,10 +59,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private final Verdicts verdicts;
   private final SerialWatch serials;
   private final Silence silence;
-  private final Strangers strangers;
+  private final Shares strangers;
 
   /** One zone at a time: all of it is in memory. */
-  private final Strangers importing;
+  private final Shares importing;
 
   private final ZoneImport imports;
   private final Events events;
@@ -77,7 +77,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       Verdicts verdicts,
       SerialWatch serials,
       Silence silence,
-      Strangers strangers,
+      Shares strangers,
       ZoneImport imports,
       Events events,
       InstantSource clock) {
@@ -87,7 +87,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     this.serials = serials;
     this.silence = silence;
     this.strangers = strangers;
-    this.importing = new Strangers(resources, 1);
+    this.importing = new Shares(resources, 1);
     this.imports = imports;
     this.events = events;
     this.statuses = new Statuses(events);
@@ -153,7 +153,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
           ? strangers.with(zone, () -> bring(zone, context))
           : bring(zone, context);
     } catch (NotReady no) {
-      if (no.reason().equals(Strangers.WAITING)) {
+      if (no.reason().equals(Shares.WAITING)) {
         return UpdateControl.<DnsZone>noUpdate().rescheduleAfter(no.pause());
       }
       return notReady(zone, no.reason(), no.getMessage(), no.pause());
@@ -496,7 +496,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         strangers.with(zone, () -> takeRecordsAway(zone, name, stays.get()));
       }
     } catch (NotReady | IOException away) {
-      if (away instanceof NotReady no && no.reason().equals(Strangers.WAITING)) {
+      if (away instanceof NotReady no && no.reason().equals(Shares.WAITING)) {
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(no.pause()); // nobody was asked
       }
       if (!isGivenUp(id)) {

@@ -92,7 +92,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             settings.watched().isEmpty());
 
     Statuses statuses = new Statuses(events);
-    Strangers strangers = new Strangers(resources);
+    Shares strangers = new Shares(resources);
     this.serials = new SerialWatch(silence);
     register(
         dev.zonekeeper.operator.resource.DnsZone.class,

@@ -117,7 +117,7 @@ final class TenantsAtAClusterTest {
 
   @Test
   void a_namespace_whose_servers_do_not_answer_leaves_places_for_others() throws Exception {
-    Strangers strangers = new Strangers(new Resources());
+    Shares strangers = new Shares(new Resources());
 
     assertThat(holding(strangers, 8, resource("guest", "z"))).isEqualTo("let in");
     assertThatThrownBy(() -> holding(strangers, 8, resource("slow", "z")))
@@ -126,7 +126,7 @@ final class TenantsAtAClusterTest {
 
   @Test
   void namespaces_take_turns_at_a_place_however_many_of_one_wait() throws Exception {
-    Strangers importing = new Strangers(new Resources(), 1);
+    Shares importing = new Shares(new Resources(), 1);
     UpdateKey guest = resource("guest", "z");
     importing.enter(resource("slow", "a"));
     for (UpdateKey next : List.of(resource("slow", "b"), resource("slow", "c"), guest)) {
@@ -136,7 +136,7 @@ final class TenantsAtAClusterTest {
     assertThat(importing.leave(resource("slow", "a"))).containsSame(guest);
   }
 
-  private static String holding(Strangers strangers, int places, UpdateKey next) throws NotReady {
+  private static String holding(Shares strangers, int places, UpdateKey next) throws NotReady {
     return places == 0
         ? strangers.with(next, () -> "let in")
         : strangers.with(resource("slow", "" + places), () -> holding(strangers, places - 1, next));

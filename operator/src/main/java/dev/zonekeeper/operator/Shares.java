@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The servers that somebody else runs, together: whoever names some that do not answer must not
- * take the time of all zones, nor all places from other namespaces.
+ * Places for work that may take long, such as that with the servers that somebody else runs: who
+ * has much of it must not take the threads of all zones, nor all places from other namespaces.
  */
-final class Strangers {
+final class Shares {
   /** The reason of who must wait for a place. */
   static final String WAITING = "Waiting";
 
@@ -30,16 +30,16 @@ final class Strangers {
   /** The namespace of each who has a place. */
   private final List<String> taken = new ArrayList<>();
 
-  Strangers(Resources resources) {
+  Shares(Resources resources) {
     this(resources, AT_A_TIME);
   }
 
-  Strangers(Resources resources, int places) {
+  Shares(Resources resources, int places) {
     this.resources = resources;
     this.places = places;
   }
 
-  /** Something that is done with one of them. */
+  /** Something that needs a place. */
   @FunctionalInterface
   interface Deed<T, E extends Exception> {
     T run() throws NotReady, E;
@@ -63,8 +63,7 @@ final class Strangers {
   synchronized void enter(HasMetadata resource) throws NotReady {
     if (!hasPlace(resource)) {
       waiting.put(resource.getMetadata().getUid(), resource);
-      throw new NotReady(
-          WAITING, "other servers outside of the cluster are being asked", AT_THE_LATEST);
+      throw new NotReady(WAITING, "others have their turn", AT_THE_LATEST);
     }
     waiting.remove(resource.getMetadata().getUid());
     taken.add(resource.getMetadata().getNamespace());
