@@ -260,6 +260,29 @@ class BindyTest {
     assertThat(operator.get("DNSZone", name).path("metadata").has("deletionTimestamp")).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "DNSZone | under-zone | zoneName: own.example, clusterRef: under-zone",
+        "ClusterBind9Provider | under-all | namespace: bindy, clusterRef: under-all, tenants: [{namespaces: [none]}]"
+      })
+  void so_it_does_for_what_was_not_made_of_bindys(String kind, String name, String spec) {
+    String instance = theirs("Bind9Instance", name, "replicas: 1");
+    String later = theirs("CNAMERecord", name, "name: later, target: host.example.");
+    operator.applyIn(
+        kind.equals("DNSZone") ? "bindy" : null, OperatorOnApi.manifest(kind, name, spec));
+    operator.apply(instance, later);
+    awaitOurs("Bind9Cluster", name, "/spec/primary/replicas", "1");
+    awaitOurs("CNAMERecord", name, "/spec/name", "later");
+
+    operator.removeIn("bindy", instance);
+    operator.removeIn("bindy", later);
+
+    operator.awaitGone("CNAMERecord", name); // so the operator has had a look
+    assertThat(operator.get("Bind9Cluster", name).at("/spec/primary/replicas").asInt()).isOne();
+  }
+
   private static String theirs(String kind, String name, String spec) {
     return OperatorOnApi.manifest(kind, name, spec).replace(OURS, THEIRS);
   }

@@ -467,11 +467,17 @@ public final class BindyBridge implements AutoCloseable {
   private boolean isOfInstancesAndHasZones(GenericKubernetesResource cluster) {
     return cluster.getKind().equals("Bind9Cluster")
         && annotation(cluster, OF).filter(of -> of.startsWith("Bind9Instance/")).isPresent()
-        && ours.get("DNSZone").getStore().list().stream()
-            .map(Foreign::new)
-            .filter(zone -> zone.namespace().equals(cluster.getMetadata().getNamespace()))
-            .anyMatch(
-                zone -> zone.field("clusterRef").asText().equals(cluster.getMetadata().getName()));
+        && isInUse(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+  }
+
+  /** By whatever zone or provider, also one that was not made here. */
+  private boolean isInUse(String namespace, String cluster) {
+    var zones = client.genericKubernetesResources(OURS, "DNSZone").inNamespace(namespace).list();
+    var providers = client.genericKubernetesResources(OURS, PROVIDER).list();
+    return Stream.concat(zones.getItems().stream(), providers.getItems().stream())
+        .map(Foreign::new)
+        .filter(one -> one.text("namespace").orElse(one.namespace()).equals(namespace))
+        .anyMatch(one -> one.field("clusterRef").asText().equals(cluster));
   }
 
   private static Optional<String> annotation(GenericKubernetesResource ours, String name) {
