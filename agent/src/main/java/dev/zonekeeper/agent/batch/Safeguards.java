@@ -15,6 +15,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
@@ -215,17 +218,30 @@ final class Safeguards {
   /** The way for those that were let through, which waits until they may go. */
   Exchanger wayOf(List<ClientUpdate> updates, Exchanger named) {
     return (message, timeout) -> {
-      try (var _ = placeAtNamed(updates, message)) {
+      var weighed = new AtomicReference<>(CompletableFuture.<Void>completedFuture(null));
+      Executor whenWeighed =
+          then -> {
+            var _ = weighed.get().whenComplete((_, _) -> then.run());
+          };
+      try (var _ = placeAtNamed(updates, message, whenWeighed)) {
         return hasRights(updates.getFirst())
-            ? watch(updates, named, message, timeout)
+            ? watch(updates, named, message, timeout, weighed::set)
             : named.exchange(message, timeout);
       }
     };
   }
 
-  /** Sends the message that they are in, and sees whether named has to take it back. */
+  /**
+   * Sends the message that they are in, and sees whether named has to take it back.
+   *
+   * @param onGivenUp gets what completes when it is known whether their key has to rest
+   */
   private byte[] watch(
-      List<ClientUpdate> updates, Exchanger named, byte[] message, Duration timeout)
+      List<ClientUpdate> updates,
+      Exchanger named,
+      byte[] message,
+      Duration timeout,
+      Consumer<CompletableFuture<Void>> onGivenUp)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
     if (updates.stream().anyMatch(rollbacks::holds)) {
       throw Rollbacks.held(); // they have waited behind that of another zone
@@ -243,7 +259,10 @@ final class Safeguards {
       return answer;
     } catch (OutcomeUnknownException e) {
       versions.mayBeTakenBack(zone);
-      doubts.whenOver(message, () -> rollbacks.mayBeTakenBack(updates, begun));
+      onGivenUp.accept(
+          CompletableFuture.runAsync(
+              () -> rollbacks.mayBeTakenBack(updates, begun),
+              weighing -> doubts.whenOver(message, weighing)));
       throw e;
     }
   }
@@ -256,6 +275,16 @@ final class Safeguards {
    */
   PlacesOfKeys.Place placeAtNamed(List<ClientUpdate> updates, byte[] message)
       throws NotSentException, InterruptedException {
+    return placeAtNamed(updates, message, Runnable::run);
+  }
+
+  /**
+   * @param whenWeighed frees a place that was kept; else the key's next one would come before its
+   *     rest
+   */
+  private PlacesOfKeys.Place placeAtNamed(
+      List<ClientUpdate> updates, byte[] message, Executor whenWeighed)
+      throws NotSentException, InterruptedException {
     ClientUpdate first = updates.getFirst();
     boolean mayMeetLongRecords = zones.hasLongRecords(first.zone());
     int more = policy.of(updates) + versions.work(first.zone());
@@ -267,7 +296,7 @@ final class Safeguards {
             || mayMeetLongRecords
             || more > LargeChanges.LITTLE
             || updates.stream().anyMatch(Safeguards::mayChangeMuch)
-        ? () -> doubts.whenOver(message, place::close)
+        ? () -> doubts.whenOver(message, () -> whenWeighed.execute(place::close))
         : place;
   }
 

@@ -156,6 +156,29 @@ class RollbacksTest {
     await().until(() -> isHeld(deletion));
   }
 
+  @Test
+  void the_next_one_that_has_waited_for_its_place_does_not_come_before_the_rest() throws Exception {
+    zone.isHidden();
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), Type.RP));
+    ClientUpdate wide = Updates.read(Updates.signed(update));
+    Exchanger way = safeguards.wayOf(List.of(wide), late);
+    assertThatThrownBy(() -> way.exchange(wide.message(), Duration.ZERO))
+        .isInstanceOf(OutcomeUnknownException.class);
+    var next = new FutureTask<>(() -> way.exchange(wide.message(), Duration.ZERO));
+    Thread waiting = Thread.startVirtualThread(next);
+    await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+    Semaphore told = new Semaphore(0);
+    zone.onQuestion(told::acquireUninterruptibly);
+
+    now.addAndGet(LONG.toNanos());
+    lateAnswers.release();
+    await().until(told::hasQueuedThreads);
+    told.release(Integer.MAX_VALUE);
+
+    assertThatThrownBy(next::get).cause().hasMessageContaining("take back");
+  }
+
   /** Glue that nobody knows of may keep them. */
   @Test
   void versions_are_counted_from_one_that_is_taken_back_until_one_is_applied() throws Exception {
