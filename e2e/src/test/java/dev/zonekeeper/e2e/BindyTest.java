@@ -309,6 +309,29 @@ class BindyTest {
     awaitOurs("CNAMERecord", "stays", OF_ZONE, "");
   }
 
+  /** The resource has the records, and would take them along. */
+  @Test
+  void the_set_of_an_inline_record_keeps_the_name_that_it_has() throws Exception {
+    String spec =
+        "zoneName: earlier.example, clusterRef: later, records: [{name: www, type: A, values: [192.0.2.2]}]";
+    operator.stop();
+    operator.apply(
+        """
+        apiVersion: zonekeeper.dev/v1alpha1
+        kind: DNSRecordSet
+        metadata:
+          name: earlier-www-a
+          labels: {zonekeeper.dev/from: bindy}
+          annotations: {zonekeeper.dev/of: DNSZone/earlier}
+        spec: {name: www, type: A, values: [192.0.2.1]}
+        """,
+        theirs("DNSZone", "earlier", spec));
+
+    operator.start();
+
+    awaitOurs("DNSRecordSet", "earlier-www-a", "/spec/values/0", "192.0.2.2");
+  }
+
   /** One on two clusters gets a resource for each, called by both. */
   @ParameterizedTest
   @CsvSource({"p, false", "q, true"})

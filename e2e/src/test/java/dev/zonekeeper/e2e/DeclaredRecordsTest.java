@@ -38,7 +38,8 @@ class DeclaredRecordsTest {
 
   @BeforeAll
   void aZoneElsewhere(@TempDir Path folder) throws Exception {
-    server = new BareServer(folder, ZONE, "2.0.192.in-addr.arpa", "still.example");
+    server =
+        new BareServer(folder, ZONE, "2.0.192.in-addr.arpa", "still.example", "headed.example");
     operator = OperatorOnApi.in(api, "records");
     operator.serverElsewhere(server);
     operator.apply(
@@ -393,6 +394,23 @@ class DeclaredRecordsTest {
 
     operator.apply(record("ARecord", "nowhere", "name: nowhere, ipv4Addresses: [192.0.2.1]"));
     operator.awaitReason("MXRecord", "bad", "Published");
+  }
+
+  @Test
+  void nor_does_an_soa_record_that_it_does_not_want() {
+    String zone = "zoneName: headed.example, clusterRef: elsewhere, soaRecord: {primaryNs: %s}";
+    operator.apply(
+        OperatorOnApi.manifest("DNSZone", "headed", zone.formatted("no_host.example.")),
+        record("TXTRecord", "headed", "name: beside, text: [a]")
+            .replace("zoneRef: example", "zoneRef: headed"));
+
+    operator.awaitReason("TXTRecord", "headed", "Published");
+    operator.awaitReason("DNSZone", "headed", "Refused");
+    assertThat(operator.message("DNSZone", "headed")).contains("soaRecord: ");
+
+    operator.apply(OperatorOnApi.manifest("DNSZone", "headed", zone.formatted("host.example.")));
+
+    operator.awaitReason("DNSZone", "headed", "Served");
   }
 
   @Test

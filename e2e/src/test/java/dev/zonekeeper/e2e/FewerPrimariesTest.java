@@ -146,6 +146,16 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void so_it_does_if_the_second_comes_with_that_change() {
+    primaries("second", 1, "primary: {replicas: 1}");
+
+    declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
+
+    awaitMessage("second-primary-2 stands in");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void a_spare_one_without_a_place_goes_when_writes_may_stop() {
     primaries("crowded", 2, "primary: {replicas: 2}");
     declare("primary: {replicas: 2}, pods: {heapMiB: 100}");

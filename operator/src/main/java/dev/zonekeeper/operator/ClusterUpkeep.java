@@ -190,10 +190,12 @@ final class ClusterUpkeep {
 
   private boolean isRollToBegin(Changes changes) {
     ClusterPlan plan = changes.plan();
-    return (changes.hasSurplus()
-            || ClusterView.ready(changes.primaries()) >= plan.replicas(Kind.PRIMARY))
+    StatefulSet now = changes.primaries();
+    return now != null
+        && (changes.hasSurplus()
+            || ClusterView.ready(now) >= Math.max(1, now.getSpec().getReplicas()))
         && changes.withSpare().refusal().isEmpty()
-        && hasOtherPods(apply(ClusterObjects.primaries(plan), true), changes.primaries());
+        && hasOtherPods(apply(ClusterObjects.primaries(plan), true), now);
   }
 
   private static boolean hasOtherPods(HasMetadata next, StatefulSet now) {

@@ -37,7 +37,7 @@ final class Delivery {
   /**
    * Sends them.
    *
-   * @return what was refused
+   * @return what was refused, which may be the SOA record
    * @throws ServerFailure nothing is taken at all, or nobody knows
    */
   static Map<SetKey, Refusal> send(
@@ -64,7 +64,9 @@ final class Delivery {
 
   private void divide(List<Change> changes, ServerFailure failure) throws ServerFailure {
     if (changes.isEmpty()) {
-      throw failure;
+      server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here
+      refused.put(new SetKey(zone, Type.SOA), new Refusal("Refused", failure.getMessage()));
+      return;
     }
     if (!isAnyTaken && refused.size() >= ENOUGH) {
       server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here

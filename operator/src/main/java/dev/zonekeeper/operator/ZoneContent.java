@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
@@ -51,7 +52,10 @@ final class ZoneContent {
   private List<Change> unsure = List.of();
 
   /** What the server did not want: it may when another record is there, such as an MX's address. */
-  private Map<SetKey, Refusal> refused = Map.of();
+  private final Map<SetKey, Refusal> refused = new HashMap<>();
+
+  /** Those of which it has not said that it does not want them. */
+  private final Set<SetKey> dropped = new HashSet<>();
 
   /** What each resource declared when it could be read last. */
   private Map<String, Set<SetKey>> parts = new HashMap<>();
@@ -145,22 +149,26 @@ final class ZoneContent {
     ZoneCopy now = now(declared);
     disown(now);
     Difference difference = Difference.of(zone, declared, kept, goal.takesOver, now);
-    Optional<SOARecord> soa = goal.head.apply(now.soa());
+    Optional<SOARecord> head = goal.head.apply(now.soa());
     if (!declared.equals(last) || System.nanoTime() - refusedAt > TRY_AGAIN.toNanos()) {
-      refused = Map.of();
+      tryAgain();
     }
-    Set<SetKey> differ = difference.changes().stream().map(Change::key).collect(Collectors.toSet());
-    refused = new HashMap<>(refused);
+    SetKey ofHead = new SetKey(zone, Type.SOA);
+    Set<SetKey> differ =
+        Stream.concat(
+                difference.changes().stream().map(Change::key), head.map(_ -> ofHead).stream())
+            .collect(Collectors.toSet());
     refused.keySet().retainAll(differ);
+    dropped.retainAll(differ);
     List<Change> changes =
-        difference.changes().stream().filter(one -> !refused.containsKey(one.key())).toList();
+        difference.changes().stream().filter(one -> isWanted(one.key())).toList();
+    Optional<SOARecord> soa = head.filter(_ -> isWanted(ofHead));
     Set<SetKey> next = new HashSet<>(declared.sets().keySet());
     next.removeAll(difference.inTheWay().keySet());
     Map<String, Set<SetKey>> nextParts = partsAfter(declared);
     Set<SetKey> before = kept.sets();
     declared.inDoubt().stream().filter(before::contains).forEach(next::add);
     List<SetKey> repaired = List.of();
-    List<SetKey> dropped = List.of();
     long serialNow = now.soa().getSerial();
     if (!changes.isEmpty() || soa.isPresent()) {
       Kept both = kept.and(kept.next(next, declared, nextParts, _ -> false, now));
@@ -170,20 +178,18 @@ final class ZoneContent {
       }
       copy = Optional.empty();
       serial = -1;
-      refusedAt = refused.isEmpty() ? System.nanoTime() : refusedAt;
-      Map<SetKey, Refusal> all = new HashMap<>(refused);
+      refusedAt = refused.isEmpty() && dropped.isEmpty() ? System.nanoTime() : refusedAt;
       unsure = changes.stream().filter(one -> !one.isOwn()).toList();
-      all.putAll(Delivery.send(at, zone, changes, soa));
+      refused.putAll(Delivery.send(at, zone, changes, soa));
       unsure = List.of();
-      refused = all;
       serialNow = at.soa(zone).getSerial();
       toldAt = 0;
-      dropped = dropped(changes);
+      dropped.addAll(dropped(changes));
       if (declared.equals(last)) {
         repaired =
             changes.stream()
                 .map(Change::key)
-                .filter(key -> before.contains(key) && !refused.containsKey(key))
+                .filter(key -> before.contains(key) && isWanted(key))
                 .toList();
       }
     }
@@ -211,6 +217,17 @@ final class ZoneContent {
     dropped.forEach(key -> notThere.put(key, DROPPED));
     return new Outcome(
         notThere, repaired.stream().filter(key -> !notThere.containsKey(key)).toList(), serialNow);
+  }
+
+  /** As far as it is known, by the server. */
+  private boolean isWanted(SetKey key) {
+    return !refused.containsKey(key) && !dropped.contains(key);
+  }
+
+  /** Has the next {@link #bring} send what the server did not want. */
+  void tryAgain() {
+    refused.clear();
+    dropped.clear();
   }
 
   /** Those that the server has not refused, and does not have (RFC 2136 3.4.2.2). */

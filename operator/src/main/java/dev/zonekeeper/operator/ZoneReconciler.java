@@ -215,6 +215,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     ZoneContent content =
         contents.computeIfAbsent(
             zone.getMetadata().getUid(), _ -> new ZoneContent(name, kept(zone)));
+    if (!zone.getMetadata().getGeneration().equals(status(zone).observedGeneration())) {
+      content.tryAgain();
+    }
     try {
       Boolean isImported = importOnce(zone, name, target, context);
       ZoneClaims claims = ZoneClaims.of(zone, name, resources);
@@ -243,7 +246,10 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
               new Seen(
                   claims.records().size(),
                   outcome.serial(),
-                  Optional.ofNullable(refused.get(ZoneClaims.OF_ZONE))),
+                  ofField(ZoneClaims.OF_ZONE, refused.get(ZoneClaims.OF_ZONE))
+                      .or(() ->
+                          ofField(
+                              "soaRecord", outcome.notThere().get(new SetKey(name, Type.SOA))))),
               isImported,
               content);
       return outcome.notThere().isEmpty()
@@ -257,6 +263,11 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       }
       throw failure;
     }
+  }
+
+  private static Optional<Refusal> ofField(String field, Refusal refusal) {
+    return Optional.ofNullable(refusal)
+        .map(no -> new Refusal(no.reason(), field + ": " + no.message()));
   }
 
   /** The zone's own NS records take the place of those that it was made with. */
@@ -397,7 +408,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   /**
    * A zone as it was found.
    *
-   * @param wrong why it has not all name servers as its own resource says
+   * @param wrong why its name servers or its SOA record are not as its own resource says
    */
   private record Seen(int records, long serial, Optional<Refusal> wrong) {}
 
@@ -413,9 +424,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
                     Conditions.READY,
                     seen.wrong.isEmpty(),
                     seen.wrong.map(Refusal::reason).orElse("Served"),
-                    seen.wrong
-                        .map(no -> ZoneClaims.OF_ZONE + ": " + no.message())
-                        .orElse("it is as declared"),
+                    seen.wrong.map(Refusal::message).orElse("it is as declared"),
                     clock.instant())),
             zone.getMetadata().getGeneration(),
             target.place().path(),

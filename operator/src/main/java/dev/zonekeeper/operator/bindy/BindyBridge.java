@@ -30,12 +30,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -314,8 +317,7 @@ public final class BindyBridge implements AutoCloseable {
    * @return false: that is more than its share of a round
    */
   private boolean bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
-    Translation translation =
-        new Translation(anew.made().stream().map(this::asItIsCalled).toList(), anew.cannot());
+    Translation translation = new Translation(asTheyAreCalled(anew.made()), anew.cannot());
     Map<String, String> cannot = new HashMap<>(translation.cannot());
     List<Made> all = new ArrayList<>();
     Comparator<Made> holdersFirst = Comparator.comparing(made -> !isThere(made));
@@ -342,11 +344,46 @@ public final class BindyBridge implements AutoCloseable {
     return there != null && annotation(there, OF).equals(Optional.of(sources(made)));
   }
 
-  /** A zone that is on a cluster keeps its resource, on however many clusters it is now. */
-  private Made asItIsCalled(Made made) {
-    if (!made.kind().equals("DNSZone")) {
-      return made;
+  /** With a resource goes what it has in DNS, so one that is there keeps its name. */
+  private List<Made> asTheyAreCalled(List<Made> all) {
+    Map<List<String>, Queue<String>> others = setsOfOtherNames(all);
+    List<Made> called = new ArrayList<>();
+    for (Made made : all) {
+      if (made.kind().equals("DNSZone")) {
+        called.add(asTheZoneIsCalled(made));
+      } else if (made.kind().equals(Translation.INLINE) && find(made) == null) {
+        Queue<String> names = others.get(entry(sources(made), made.manifest().get("spec")::path));
+        called.add(names == null || names.isEmpty() ? made : made.called(names.remove()));
+      } else {
+        called.add(made);
+      }
     }
+    return called;
+  }
+
+  /** By {@link #entry}, those of inline records that an earlier release has named. */
+  private Map<List<String>, Queue<String>> setsOfOtherNames(List<Made> all) {
+    Set<String> keys = all.stream().map(Made::key).collect(Collectors.toSet());
+    return all.stream()
+        .map(Made::namespace)
+        .distinct()
+        .flatMap(namespace ->
+            ours.get(Translation.INLINE).getIndexer().byIndex("namespace", namespace).stream())
+        .filter(one -> !one.isMarkedForDeletion() && !keys.contains(key(one)))
+        .collect(
+            Collectors.groupingBy(
+                one -> entry(annotation(one, OF).orElse(""), new Foreign(one)::field),
+                Collectors.mapping(
+                    one -> one.getMetadata().getName(),
+                    Collectors.toCollection(PriorityQueue::new))));
+  }
+
+  private static List<String> entry(String zone, Function<String, JsonNode> spec) {
+    return List.of(zone, spec.apply("name").asText(), spec.apply("type").asText());
+  }
+
+  /** That of its cluster, on however many clusters it is now. */
+  private Made asTheZoneIsCalled(Made made) {
     return ours.get("DNSZone").getStore().list().stream()
         .filter(one -> !one.isMarkedForDeletion())
         .filter(one -> made.namespace().equals(one.getMetadata().getNamespace()))
