@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.gateway.Commits;
 import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.agent.gateway.Updates;
 import dev.zonekeeper.agent.log.LogLimit;
+import dev.zonekeeper.agent.named.RunningTime;
 import dev.zonekeeper.agent.named.Standstills;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.KeyRing;
@@ -101,18 +102,18 @@ public final class Batches implements Updates {
     this.rights = rights;
     this.safeguards =
         new Safeguards(
-            new FewQuestions(zones, QUESTIONS, System::nanoTime),
+            new FewQuestions(zones, QUESTIONS, RunningTime::now),
             this.named,
             rights,
             replies,
             onRefused,
-            System::nanoTime);
+            RunningTime::now);
     this.strangers =
         new Strangers(strangers, commits, standstills, safeguards::versionsPassedBy, replies);
     this.judge =
         new Judge(
             this::toNamed,
-            new FewQuestions(zones, QUESTIONS_FOR_SOA, System::nanoTime),
+            new FewQuestions(zones, QUESTIONS_FOR_SOA, RunningTime::now),
             safeguards,
             refusals,
             rewrites,

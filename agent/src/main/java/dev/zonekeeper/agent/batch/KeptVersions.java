@@ -146,7 +146,7 @@ final class KeptVersions {
    * reads; one that may not even go alone after those has its zone loaded anew, in the background.
    *
    * @param updates of one key and one zone, of which no other is at named
-   * @param arrived when they came, by {@link System#nanoTime}
+   * @param arrived when they came, by the clock
    */
   boolean admit(List<ClientUpdate> updates, long arrived) throws IOException, InterruptedException {
     Name zone = updates.getFirst().zone();

@@ -68,7 +68,7 @@ final class LargeChanges {
   /**
    * Whether it changes more than {@link #MOST} records.
    *
-   * @param arrived when it came, by {@link System#nanoTime}
+   * @param arrived when it came, by the clock
    */
   boolean isTooLarge(ClientUpdate update, long arrived) throws IOException, InterruptedException {
     if (!looks.mayFindLongRecords(update.zone())

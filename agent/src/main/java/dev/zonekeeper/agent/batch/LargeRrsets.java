@@ -77,7 +77,7 @@ final class LargeRrsets {
    * Whether updates may go to named as one. If so they are counted.
    *
    * @param updates of one key and one zone, of which no other is at named
-   * @param nanos now, as by {@link System#nanoTime}
+   * @param nanos now, by the clock
    * @throws IOException also if named is too slow to tell about the few, or the batch, that are
    *     drawn
    */

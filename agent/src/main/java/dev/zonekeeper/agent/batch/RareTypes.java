@@ -28,7 +28,7 @@ final class RareTypes {
   /**
    * Whether the zone may get records of these types.
    *
-   * @param nanos now, by {@link System#nanoTime()}
+   * @param nanos now, by the clock
    */
   synchronized boolean fit(Name zone, Set<Integer> types, long nanos) {
     if (given.isEmpty() || nanos - since > WITHIN.toNanos()) {

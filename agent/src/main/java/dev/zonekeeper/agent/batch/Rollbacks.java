@@ -97,6 +97,9 @@ final class Rollbacks {
   private boolean changeMany(List<ClientUpdate> updates) throws IOException, InterruptedException {
     Questions questions = looks.questionsOfBatch(updates.getFirst(), 1);
     for (ClientUpdate update : updates) {
+      if (isKnownToChangeFew(update)) {
+        continue;
+      }
       UpdateExtent extent = UpdateExtent.of(update.message());
       List<Name> names = new ArrayList<>(suspects(update));
       Collections.shuffle(names);
@@ -116,6 +119,13 @@ final class Rollbacks {
       }
     }
     return false;
+  }
+
+  /** By the last look at all of its zone. */
+  private boolean isKnownToChangeFew(ClientUpdate update) throws IOException, InterruptedException {
+    int most = looks.mostChangedBy(update);
+    return suspects(update).stream()
+        .allMatch(name -> passes(most, versions.at(update.zone(), name)) < MANY * MANY);
   }
 
   private List<Name> suspects(ClientUpdate update) {

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.batch;
 
+import dev.zonekeeper.agent.named.RunningTime;
 import dev.zonekeeper.dns.ClientUpdate;
 import dev.zonekeeper.dns.DsAtNameServer;
 import dev.zonekeeper.dns.ExtendedError;
@@ -119,7 +120,7 @@ final class Safeguards {
 
   /**
    * @param onRefused told of the zone
-   * @param nanoTime like {@link System#nanoTime}
+   * @param nanoTime like {@link RunningTime#now}
    */
   Safeguards(
       NamedZones zones,

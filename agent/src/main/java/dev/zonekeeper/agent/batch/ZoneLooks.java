@@ -27,8 +27,12 @@ final class ZoneLooks {
    */
   private static final int REST = 3;
 
-  /** By the clock. */
-  private record Rest(long from, long until) {}
+  /** By the clock. It ends with the epoch of the serial, as what the look has found does. */
+  private record Rest(long from, long until, ZoneSerial serial) {
+    boolean holds(long arrived, ZoneSerial now) {
+      return from - arrived < 0 && serial.isOfEpochOf(now);
+    }
+  }
 
   private static final class Look {
     /** In another epoch others may have led, or the zone is another. Empty: the look failed. */
@@ -96,7 +100,7 @@ final class ZoneLooks {
    *
    * @param update the one that needs it
    * @param inVain those that have not told enough
-   * @param arrived when the update came, by {@link System#nanoTime}
+   * @param arrived when the update came, by the clock
    * @return false: named does not serve the zone, and so has the answer to its updates
    * @throws IOException also if it is too soon after that for another update of its key
    */
@@ -111,7 +115,7 @@ final class ZoneLooks {
     Writer writer = Writer.of(update);
     rests.values().removeIf(rest -> rest.until() - begun <= 0);
     Rest rest = rests.get(writer);
-    if (rest != null && rest.from() - arrived < 0 && !inVain.areTooDear()) {
+    if (rest != null && rest.holds(arrived, serial.get()) && !inVain.areTooDear()) {
       throw new IOException("all of zone " + zone + " was looked at a moment ago");
     }
     Look look = new Look();
@@ -123,7 +127,7 @@ final class ZoneLooks {
       return true;
     } finally {
       long ended = nanoTime.getAsLong();
-      rests.put(writer, new Rest(ended, ended + REST * (ended - begun)));
+      rests.put(writer, new Rest(ended, ended + REST * (ended - begun), serial.get()));
       looks.put(zone, look);
     }
   }

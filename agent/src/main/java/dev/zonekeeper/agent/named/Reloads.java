@@ -47,7 +47,7 @@ public final class Reloads {
    */
   public Duration loadAnew(Name zone, Runnable then) throws IOException, InterruptedException {
     try (var _ = server.pauses().ofNoOther()) {
-      long begun = System.nanoTime();
+      long begun = RunningTime.now();
       if (!server.takesUpdates(zone, FOR_ANSWERS)) { // this member may have stepped down meanwhile
         throw new IOException("named takes no updates of zone " + zone);
       }
@@ -58,7 +58,7 @@ public final class Reloads {
             ofWritten(zone, files.loadTimes().anew(zone));
             then.run();
           });
-      return Duration.ofNanos(System.nanoTime() - begun);
+      return Duration.ofNanos(RunningTime.now() - begun);
     }
   }
 

@@ -145,6 +145,17 @@ class RollbacksTest {
   }
 
   @Test
+  void unless_a_look_at_its_zone_has_shown_that_no_name_has_many() throws Exception {
+    zone.isHidden();
+    assertThat(isHeld(deletion)).isFalse();
+    assertThat(zone.transfers()).isOne();
+
+    send(deletion, Rcode.REFUSED, LONG);
+
+    assertThat(isHeld(deletion)).isFalse();
+  }
+
+  @Test
   void one_that_was_given_up_counts_when_named_has_answered_it() throws Exception {
     Exchanger way = safeguards.wayOf(List.of(heavy), late);
     assertThatThrownBy(() -> way.exchange(heavy.message(), Duration.ZERO))

@@ -43,6 +43,18 @@ class ZoneLooksTest {
   }
 
   @Test
+  void that_rest_ends_with_the_epoch_as_what_it_has_found_does() throws Exception {
+    ClientUpdate slow = Updates.ofAnotherKey();
+    lookFor(slow, _ -> now += 1_000);
+    now++;
+
+    zone.raiseTo(1L << 30);
+    lookFor(slow, _ -> {});
+
+    assertThat(zone.transfers()).isEqualTo(3);
+  }
+
+  @Test
   void no_name_has_more_than_the_fullest_had_and_all_that_came_since() throws Exception {
     assertThat(looks.mostChangedBy(ofTwoNames)).isEqualTo(2 * 7);
 
