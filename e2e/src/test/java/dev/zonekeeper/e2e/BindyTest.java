@@ -1,6 +1,7 @@
 package dev.zonekeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -330,6 +332,45 @@ class BindyTest {
     operator.start();
 
     awaitOurs("DNSRecordSet", "earlier-www-a", "/spec/values/0", "192.0.2.2");
+  }
+
+  @Test
+  void a_deletion_that_is_refused_keeps_no_other_from_being_done() {
+    String policy =
+        """
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: kept}
+        spec:
+          matchConstraints:
+            resourceRules: [{apiGroups: [zonekeeper.dev], apiVersions: ['*'], operations: [DELETE], resources: [txtrecords]}]
+          validations: [{expression: "!oldObject.metadata.name.startsWith('kept')"}]
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: kept}
+        spec: {policyName: kept, validationActions: [Deny]}
+        """;
+    operator.applyIn(null, policy);
+    List<String> names =
+        IntStream.range(0, 10).mapToObj(i -> (i % 2 == 0 ? "kept-" : "goes-") + i).toList();
+    names.forEach(name -> operator.apply(theirs("TXTRecord", name, "name: a, text: [a]")));
+    names.forEach(name -> awaitOurs("TXTRecord", name, "/spec/name", "a"));
+    var ours = operator.client().genericKubernetesResources(OURS, "TXTRecord").inNamespace("bindy");
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> ours.withName("kept-0").dryRun().delete())
+                .hasMessageContaining("ValidatingAdmissionPolicy"));
+
+    names.stream()
+        .sorted(Comparator.reverseOrder())
+        .forEach(name -> operator.deleteIn("bindy", THEIRS, "TXTRecord", name));
+
+    names.stream()
+        .filter(name -> name.startsWith("goes"))
+        .forEach(name -> awaitOurs("TXTRecord", name, "/spec/name", ""));
+    operator.removeIn("bindy", policy);
   }
 
   /** One on two clusters gets a resource for each, called by both. */

@@ -152,7 +152,33 @@ class FewerPrimariesTest {
     declare("primary: {replicas: 2}, pods: {heapMiB: 100}");
 
     awaitMessage("second-primary-2 stands in");
+    awaitPartition(1);
     assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  @Test
+  void a_change_reaches_the_next_pod_when_the_last_is_new_also_while_another_is_refused() {
+    threePrimaries("stepwise", "");
+    declare("pods: {heapMiB: 100}");
+    awaitPartition(2);
+    podsUpToDate(1);
+    declare("pods: {heapMiB: 100}, storage: {type: emptyDir}");
+    awaitMessage("the cluster has pvc");
+
+    var _ =
+        operator
+            .client()
+            .pods()
+            .inNamespace(NAMESPACE)
+            .withName("stepwise-primary-2")
+            .patch(MERGE, "{\"metadata\": {\"labels\": {\"controller-revision-hash\": \"new\"}}}");
+
+    awaitPartition(1);
+  }
+
+  private void awaitPartition(int number) {
+    String field = "/spec/updateStrategy/rollingUpdate/partition";
+    await().atMost(SOON).until(() -> primaries().at(field).asInt() == number);
   }
 
   @Test
@@ -280,7 +306,8 @@ class FewerPrimariesTest {
             .patch(
                 MERGE,
                 """
-                {"status": {"observedGeneration": %1$s, "replicas": %2$s, "readyReplicas": %2$s, "updatedReplicas": %3$d}}
+                {"status": {"observedGeneration": %1$s, "replicas": %2$s, "readyReplicas": %2$s, "updatedReplicas": %3$d,
+                  "currentRevision": "new", "updateRevision": "new"}}
                 """
                     .formatted(
                         primaries().at("/metadata/generation"),

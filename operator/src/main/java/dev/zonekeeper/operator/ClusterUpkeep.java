@@ -1,6 +1,7 @@
 package dev.zonekeeper.operator;
 
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.RemoteCluster;
 import dev.zonekeeper.operator.cluster.Changes;
@@ -9,6 +10,7 @@ import dev.zonekeeper.operator.cluster.ClusterObjects;
 import dev.zonekeeper.operator.cluster.ClusterPlan;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.cluster.OptionCheck;
+import dev.zonekeeper.operator.cluster.Rollout;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -87,7 +89,7 @@ final class ClusterUpkeep {
     Long generation = cluster.getMetadata().getGeneration();
     Applied last = applied.get(cluster.getMetadata().getUid());
     boolean isNew = last == null || !last.generation.equals(generation);
-    StatefulSet primaries = members(plan, Kind.PRIMARY);
+    StatefulSet primaries = rollOn(plan, members(plan, Kind.PRIMARY), lease);
     boolean isAll =
         isOfSize(primaries, plan, Kind.PRIMARY)
             && isOfSize(members(plan, Kind.SECONDARY), plan, Kind.SECONDARY)
@@ -173,12 +175,55 @@ final class ClusterUpkeep {
     }
     Optional<Obstacle> leaving = lease.flatMap(now -> beforePodsGo(plan, pods, now));
     for (HasMetadata object : objects.owned()) {
-      if (leaving.isEmpty() || !isPrimaries(object, plan)) {
+      if (!isPrimaries(object, plan)) {
         HasMetadata _ = apply(object, false);
+      } else if (leaving.isEmpty()) {
+        roll(plan, (StatefulSet) object, primaries, lease);
       }
     }
     objects.unwanted().forEach(one -> client.resource(one).delete());
     return leaving;
+  }
+
+  /** Applies the primaries' set; other pods than it has begin with as few as can be. */
+  private void roll(ClusterPlan plan, StatefulSet next, StatefulSet now, Optional<Lease> lease) {
+    if (now != null) {
+      int partition =
+          hasOtherPods(apply(next, true), now)
+              ? rollout(plan, next, lease).first()
+              : Rollout.partition(now);
+      next.getSpec().getUpdateStrategy().getRollingUpdate().setPartition(partition);
+    }
+    HasMetadata _ = apply(next, false);
+  }
+
+  /**
+   * A change that has begun goes on whatever the resource says now: the next may wait for its end.
+   *
+   * @return the set as it is then
+   */
+  private StatefulSet rollOn(ClusterPlan plan, StatefulSet set, Optional<Lease> lease) {
+    if (set == null || Rollout.partition(set) == 0) {
+      return set;
+    }
+    int next = rollout(plan, set, lease).next();
+    return next == Rollout.partition(set)
+        ? set
+        : client
+            .resource(set)
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":%d}}}}"
+                    .formatted(next));
+  }
+
+  private Rollout rollout(ClusterPlan plan, StatefulSet set, Optional<Lease> lease) {
+    Set<String> inSync =
+        lease.stream()
+            .flatMap(one -> one.inSync().stream())
+            .map(MemberId::name)
+            .collect(Collectors.toSet());
+    return new Rollout(set, pods(plan).toList(), inSync);
   }
 
   /** Who was about to go may lead now, and members follow nobody whom their file lacks. */

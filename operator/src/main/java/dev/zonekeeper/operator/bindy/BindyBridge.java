@@ -489,14 +489,23 @@ public final class BindyBridge implements AutoCloseable {
     for (GenericKubernetesResource one : others) {
       if (removed.merge(one.getMetadata().getNamespace(), 1, Integer::sum) > Attempts.SHARE) {
         news.release();
-        continue;
+      } else {
+        remove(one);
       }
+    }
+  }
+
+  /** One that the API server keeps, as by a policy, must not keep those of others. */
+  private void remove(GenericKubernetesResource one) {
+    try {
       Claim claim = Claim.on(one, client);
       if (claim == Claim.NONE && definitions.equals(annotation(one, DEFINITIONS))) {
         var _ = client.resource(one).delete();
       } else if (claim != Claim.TAKEN) {
         leave(one);
       }
+    } catch (KubernetesClientException refused) {
+      LOG.warn("{} could not be removed; it is tried again: {}", key(one), refused.getMessage());
     }
   }
 

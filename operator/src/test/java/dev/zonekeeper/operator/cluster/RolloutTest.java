@@ -1,0 +1,93 @@
+package dev.zonekeeper.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Pods are letters, from number 0 on: O is old and N is new, in lower case if it is not ready, and
+ * a hyphen is none. Number 0 is in sync.
+ */
+class RolloutTest {
+  @ParameterizedTest
+  @CsvSource({
+    "OOO, pvc, 2",
+    "O, pvc, 0",
+    "O--, emptyDir, 1",
+    "OoN, pvc, 1",
+    "ooo, pvc, 0",
+    "ooo, emptyDir, 1",
+    "-OO, emptyDir, 0"
+  })
+  void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
+      String pods, String storage, int partition) {
+    assertThat(rollout(pods, storage, 0, 1).first()).isEqualTo(partition);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OOn, pvc, 2, 2",
+    "oOn, pvc, 2, 2",
+    "OO-, pvc, 2, 2",
+    "OOO, pvc, 2, 2",
+    "ONn, pvc, 1, 1",
+    "OON, pvc, 2, 1",
+    "oON, pvc, 2, 0",
+    "oON, emptyDir, 2, 1",
+    "ONN, emptyDir, 1, 0",
+    "NNN, pvc, 2, 0",
+    "NN, pvc, 2, 0",
+    "nNN, emptyDir, 0, 0",
+    "OOO, pvc, 0, 0"
+  })
+  void it_goes_on_when_the_new_ones_are_ready(String pods, String storage, int now, int next) {
+    assertThat(rollout(pods, storage, now, 1).next()).isEqualTo(next);
+  }
+
+  @Test
+  void not_by_the_revision_of_the_change_before() {
+    assertThat(rollout("NNN", "pvc", 2, 2).next()).isEqualTo(2);
+  }
+
+  private static Rollout rollout(String pods, String storage, int partition, int generation) {
+    StatefulSet set =
+        Serialization.unmarshal(
+            """
+            metadata: {name: demo-primary, generation: %d}
+            spec:
+              replicas: %d
+              volumeClaimTemplates: [%s]
+              updateStrategy: {rollingUpdate: {partition: %d}}
+            status: {observedGeneration: 1, updateRevision: new}
+            """
+                .formatted(generation, pods.length(), storage.equals("pvc") ? "{}" : "", partition),
+            StatefulSet.class);
+    List<Pod> all =
+        IntStream.range(0, pods.length())
+            .filter(i -> pods.charAt(i) != '-')
+            .mapToObj(i -> pod(i, pods.charAt(i)))
+            .toList();
+    return new Rollout(set, all, Set.of("demo-primary-0"));
+  }
+
+  private static Pod pod(int number, char letter) {
+    return Serialization.unmarshal(
+        """
+        metadata: {name: demo-primary-%d, labels: {controller-revision-hash: %s}}
+        status: {conditions: [{type: Ready, status: "%s"}]}
+        """
+            .formatted(
+                number,
+                Character.toLowerCase(letter) == 'n' ? "new" : "old",
+                Character.isUpperCase(letter) ? "True" : "False"),
+        Pod.class);
+  }
+}
