@@ -373,6 +373,25 @@ class BindyTest {
     operator.removeIn("bindy", policy);
   }
 
+  @Test
+  void a_zone_that_is_refused_the_name_of_another_takes_none_of_its_records() {
+    String spec = "zoneName: %s.example, clusterRef: later";
+    String record = "zone: live.example, name: a, target: %s.example.";
+    operator.apply(
+        theirs("DNSZone", "a-trial", spec.formatted("trial")),
+        theirs("DNSZone", "live", spec.formatted("live")),
+        theirs("CNAMERecord", "live", record.formatted("one")));
+    awaitOurs("DNSZone", "a-trial", "/spec/zoneName", "trial.example");
+    awaitOurs("CNAMERecord", "live", OF_ZONE, "live");
+
+    operator.apply(theirs("DNSZone", "a-trial", spec.formatted("live")));
+    awaitTheirs("a-trial", "NotTranslated");
+    operator.apply(theirs("CNAMERecord", "live", record.formatted("two")));
+
+    awaitOurs("CNAMERecord", "live", "/spec/target", "two.example.");
+    assertThat(operator.get("CNAMERecord", "live").at(OF_ZONE).asText()).isEqualTo("live");
+  }
+
   /** One on two clusters gets a resource for each, called by both. */
   @ParameterizedTest
   @CsvSource({"p, false", "q, true"})

@@ -112,6 +112,22 @@ class DeclaredRecordsTest {
     assertThat(server.ask("recent.example.com", "AAAA")).singleElement().asString().endsWith(":1");
   }
 
+  /** As it was seen last, the set is just what is declared now: nothing would be sent. */
+  @Test
+  void nor_does_it_take_a_set_for_its_own_that_has_grown_just_now() {
+    server.update(ZONE, "add grown.example.com 60 TXT first");
+    operator.apply(record("ARecord", "grown", "name: grown, ipv4Addresses: [192.0.2.1]"));
+    operator.awaitReason("ARecord", "grown", "Published");
+    operator.touch("DNSZone", "example");
+    operator.awaitSeen("records", "DNSZone", "example");
+    server.update(ZONE, "add grown.example.com 60 TXT second");
+
+    operator.apply(record("TXTRecord", "grown", "name: grown, ttl: 60, text: [first]"));
+
+    operator.awaitReason("TXTRecord", "grown", "NameInUse");
+    assertThat(server.ask("grown.example.com", "TXT")).hasSize(2);
+  }
+
   /** Without a zone, its status is written at once: just when the next edit comes. */
   @Test
   void an_edit_is_seen_that_comes_while_the_status_is_written() {

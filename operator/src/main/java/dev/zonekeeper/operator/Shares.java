@@ -25,6 +25,7 @@ final class Shares {
 
   private final Resources resources;
   private final int places;
+  private final int ofOneNamespace;
   private final SequencedMap<String, HasMetadata> waiting = new LinkedHashMap<>();
 
   /** The namespace of each who has a place. */
@@ -35,7 +36,12 @@ final class Shares {
   }
 
   Shares(Resources resources, int places) {
+    this(resources, places, OF_ONE_NAMESPACE);
+  }
+
+  Shares(Resources resources, int places, int ofOneNamespace) {
     this.resources = resources;
+    this.ofOneNamespace = ofOneNamespace;
     this.places = places;
   }
 
@@ -71,7 +77,7 @@ final class Shares {
 
   private boolean hasPlace(HasMetadata resource) {
     return taken.size() < places
-        && Collections.frequency(taken, resource.getMetadata().getNamespace()) < OF_ONE_NAMESPACE;
+        && Collections.frequency(taken, resource.getMetadata().getNamespace()) < ofOneNamespace;
   }
 
   /** Returns who has waited longest, of those who may come now. Namespaces take turns. */

@@ -146,7 +146,7 @@ final class ZoneContent {
   Outcome bring(NameServer at, Goal goal, Consumer<Kept> note) throws ServerFailure {
     server = at;
     Declared declared = goal.declared;
-    ZoneCopy now = now(declared);
+    ZoneCopy now = now(goal);
     disown(now);
     Difference difference = Difference.of(zone, declared, kept, goal.takesOver, now);
     Optional<SOARecord> head = goal.head.apply(now.soa());
@@ -253,17 +253,24 @@ final class ZoneContent {
   }
 
   /** What the zone has at all names that matter, as it was when its serial was last another one. */
-  private ZoneCopy now(Declared declared) throws ServerFailure {
-    Set<Name> names = new HashSet<>(declared.names());
+  private ZoneCopy now(Goal goal) throws ServerFailure {
+    Set<Name> names = new HashSet<>(goal.declared.names());
     kept.sets().forEach(key -> names.add(key.name()));
     names.add(zone);
-    if (isDoubted || copy.isEmpty() || !copy.get().covers(names)) {
+    if (isDoubted || copy.isEmpty() || !copy.get().covers(names) || isTooOldFor(goal)) {
       isDoubted = false;
       SOARecord _ = server.soa(zone); // says best whether it has the zone at all
       copy = Optional.of(server.copy(zone, names));
       serial = copy.get().soa().getSerial();
     }
     return copy.get();
+  }
+
+  /** What is new must not take the place of an update that has come since the last look. */
+  private boolean isTooOldFor(Goal goal) throws ServerFailure {
+    SOARecord seen = copy.orElseThrow().soa();
+    boolean isNew = !goal.declared.equals(last) || goal.head.apply(seen).isPresent();
+    return isNew && server.soa(zone).getSerial() != seen.getSerial();
   }
 
   /** Two who change a name back all the time do it less and less often. */

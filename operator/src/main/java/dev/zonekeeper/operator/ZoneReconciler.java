@@ -54,12 +54,18 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final int SOME = 5;
 
+  /** Zones on clusters of ours that are worked on at once, with half as many of one namespace. */
+  private static final int AT_A_TIME = 40;
+
   private final Resources resources;
   private final Clusters clusters;
   private final Verdicts verdicts;
   private final SerialWatch serials;
   private final Silence silence;
   private final Shares strangers;
+
+  /** Records that the server refuses are sent again by halves: thousands take minutes. */
+  private final Shares ours;
 
   /** One zone at a time: all of it is in memory. */
   private final Shares importing;
@@ -87,6 +93,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     this.serials = serials;
     this.silence = silence;
     this.strangers = strangers;
+    this.ours = new Shares(resources, AT_A_TIME, AT_A_TIME / 2);
     this.importing = new Shares(resources, 1);
     this.imports = imports;
     this.events = events;
@@ -149,9 +156,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       throws InterruptedException {
     resources.awaitComplete();
     try {
-      return clusters.isOfStranger(zone, clusters.placeOf(zone, ZoneClaims.name(zone)))
-          ? strangers.with(zone, () -> bring(zone, context))
-          : bring(zone, context);
+      boolean isOfStranger =
+          clusters.isOfStranger(zone, clusters.placeOf(zone, ZoneClaims.name(zone)));
+      return (isOfStranger ? strangers : ours).with(zone, () -> bring(zone, context));
     } catch (NotReady no) {
       if (no.reason().equals(Shares.WAITING)) {
         return UpdateControl.<DnsZone>noUpdate().rescheduleAfter(no.pause());

@@ -276,7 +276,7 @@ public final class BindyBridge implements AutoCloseable {
         Translation translation =
             namespace.isEmpty()
                 ? Translation.ofProviders(providers, home)
-                : Translation.of(namespace, all, shared);
+                : Translation.of(namespace, all, shared, zoneNames(namespace));
         if (!bring(translation, all, wanted)) {
           unfinished.add(namespace);
           news.release();
@@ -294,6 +294,26 @@ public final class BindyBridge implements AutoCloseable {
     if (!failed.isEmpty()) {
       throw new IllegalStateException("it has failed for the namespaces " + failed);
     }
+  }
+
+  /** Of the zones that are there, by the resource of Bindy's that each was made of. */
+  private Map<String, String> zoneNames(String namespace) {
+    String ofZone = source("DNSZone", "");
+    Map<String, String> names = new HashMap<>();
+    for (GenericKubernetesResource one : oursIn(namespace, "DNSZone").toList()) {
+      annotation(one, OF)
+          .filter(of -> of.startsWith(ofZone))
+          .ifPresent(of ->
+              names.put(
+                  of.substring(ofZone.length()), new Foreign(one).field("zoneName").asText()));
+    }
+    return names;
+  }
+
+  /** Not those that are being deleted. */
+  private Stream<GenericKubernetesResource> oursIn(String namespace, String kind) {
+    return ours.get(kind).getIndexer().byIndex("namespace", namespace).stream()
+        .filter(one -> !one.isMarkedForDeletion());
   }
 
   /**
@@ -367,9 +387,8 @@ public final class BindyBridge implements AutoCloseable {
     return all.stream()
         .map(Made::namespace)
         .distinct()
-        .flatMap(namespace ->
-            ours.get(Translation.INLINE).getIndexer().byIndex("namespace", namespace).stream())
-        .filter(one -> !one.isMarkedForDeletion() && !keys.contains(key(one)))
+        .flatMap(namespace -> oursIn(namespace, Translation.INLINE))
+        .filter(one -> !keys.contains(key(one)))
         .collect(
             Collectors.groupingBy(
                 one -> entry(annotation(one, OF).orElse(""), new Foreign(one)::field),
@@ -384,9 +403,7 @@ public final class BindyBridge implements AutoCloseable {
 
   /** That of its cluster, on however many clusters it is now. */
   private Made asTheZoneIsCalled(Made made) {
-    return ours.get("DNSZone").getStore().list().stream()
-        .filter(one -> !one.isMarkedForDeletion())
-        .filter(one -> made.namespace().equals(one.getMetadata().getNamespace()))
+    return oursIn(made.namespace(), "DNSZone")
         .filter(one -> annotation(one, OF).equals(Optional.of(sources(made))))
         .filter(one -> isSameZone(new Foreign(one), made.manifest().get("spec")))
         .min(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp()))

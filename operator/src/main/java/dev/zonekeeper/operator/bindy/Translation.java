@@ -90,9 +90,12 @@ record Translation(List<Made> made, Map<String, String> cannot) {
    * Translates a namespace.
    *
    * @param providers the names of those that namespaces share
+   * @param zoneNames by the name of Bindy's resource, those of the zones that are there: they stay,
+   *     whatever it asks for now
    */
-  static Translation of(String namespace, List<Foreign> all, Set<String> providers) {
-    return new Translator(namespace, all, providers).translate();
+  static Translation of(
+      String namespace, List<Foreign> all, Set<String> providers, Map<String, String> zoneNames) {
+    return new Translator(namespace, all, providers, zoneNames).translate();
   }
 
   /**
@@ -172,12 +175,15 @@ record Translation(List<Made> made, Map<String, String> cannot) {
     private final String namespace;
     private final List<Foreign> all;
     private final Set<String> providers;
+    private final Map<String, String> zoneNames;
     private final Instances instances;
     private final Map<Foreign, List<Foreign>> followed = new HashMap<>();
     private final List<Made> made = new ArrayList<>();
     private final Map<String, String> cannot = new TreeMap<>();
 
-    Translator(String namespace, List<Foreign> all, Set<String> providers) {
+    Translator(
+        String namespace, List<Foreign> all, Set<String> providers, Map<String, String> zoneNames) {
+      this.zoneNames = zoneNames;
       this.namespace = namespace;
       this.all = all;
       this.providers = providers;
@@ -375,7 +381,9 @@ record Translation(List<Made> made, Map<String, String> cannot) {
         String named = Names.relative(zone.get());
         all.stream()
             .filter(one -> one.kind().equals("DNSZone"))
-            .filter(one -> one.name().equals(named) || zoneName(one).equals(named))
+            .filter(one ->
+                one.name().equals(named)
+                    || zoneNames.getOrDefault(one.name(), zoneName(one)).equals(named))
             .min(Foreign.BY_AGE) // a younger one of the same zone is refused
             .ifPresent(one -> labels.put(ZONE, one.name()));
       }

@@ -36,7 +36,7 @@ class TranslationTest {
   }
 
   private Translation translated(String... providers) {
-    return Translation.of("dns", all, Set.of(providers));
+    return Translation.of("dns", all, Set.of(providers), Map.of());
   }
 
   private JsonNode spec(String kind, String name) {
