@@ -10,6 +10,7 @@ import dev.zonekeeper.dns.net.NotSentException;
 import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -53,6 +54,23 @@ final class Doubts implements Exchanger {
     }
   }
 
+  /** An answer is late, and may yet come. */
+  static final class Late extends OutcomeUnknownException {
+    private final transient Future<byte[]> answer;
+
+    private Late(Duration timeout, Future<byte[]> answer, TimeoutException cause) {
+      super("named did not answer within " + timeout, cause);
+      this.answer = answer;
+    }
+
+    /** Empty until it has come. */
+    Optional<byte[]> answer() {
+      return answer.state() == Future.State.SUCCESS
+          ? Optional.of(answer.resultNow())
+          : Optional.empty();
+    }
+  }
+
   private final Exchanger named;
   private final Queue<Doubt> doubts = new ConcurrentLinkedQueue<>();
 
@@ -73,7 +91,7 @@ final class Doubts implements Exchanger {
     try {
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new OutcomeUnknownException("named did not answer within " + timeout, e);
+      throw new Late(timeout, answer, e);
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case NotSentException cause -> throw cause;

@@ -262,10 +262,23 @@ final class Safeguards {
       versions.mayBeTakenBack(zone);
       onGivenUp.accept(
           CompletableFuture.runAsync(
-              () -> rollbacks.mayBeTakenBack(updates, begun),
+              () -> {
+                if (!hasNothingToTakeBack(e)) {
+                  rollbacks.mayBeTakenBack(updates, begun);
+                }
+              },
               weighing -> doubts.whenOver(message, weighing)));
       throw e;
     }
+  }
+
+  /** As its late answer tells. It may have waited behind those of others. */
+  private static boolean hasNothingToTakeBack(OutcomeUnknownException givenUp) {
+    return givenUp instanceof Doubts.Late late
+        && late.answer()
+            .filter(answer ->
+                JoinedUpdate.isApplied(answer) || JoinedUpdate.failsByPrerequisite(answer))
+            .isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.TXTRecord;
@@ -34,10 +36,11 @@ class RollbacksTest {
   private final Soa zone = new Soa();
   private final AtomicLong now = new AtomicLong();
   private final Semaphore lateAnswers = new Semaphore(0);
+  private volatile int lateRcode = Rcode.SERVFAIL;
   private final Doubts late =
       new Doubts((message, _) -> {
         lateAnswers.acquire();
-        return message;
+        return WithBatches.answer(message, this.lateRcode);
       });
   private final Safeguards safeguards =
       new Safeguards(
@@ -165,6 +168,25 @@ class RollbacksTest {
     lateAnswers.release();
 
     await().until(() -> isHeld(deletion));
+  }
+
+  /** The second has its key's place when it is known what the first has cost. */
+  @ParameterizedTest
+  @ValueSource(ints = {Rcode.NOERROR, Rcode.NXRRSET})
+  void not_if_that_answer_says_that_nothing_was_taken_back(int rcode) throws Exception {
+    zone.isHidden();
+    lateRcode = rcode;
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), Type.NS));
+    ClientUpdate wide = Updates.read(Updates.signed(update));
+    Exchanger way = safeguards.wayOf(List.of(wide), late);
+    assertThatThrownBy(() -> way.exchange(wide.message(), Duration.ZERO))
+        .isInstanceOf(OutcomeUnknownException.class);
+
+    now.addAndGet(LONG.toNanos());
+    lateAnswers.release();
+
+    assertThatCode(() -> send(wide, Rcode.NOERROR, Duration.ZERO)).doesNotThrowAnyException();
   }
 
   @Test
