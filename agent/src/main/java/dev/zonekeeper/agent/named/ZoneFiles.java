@@ -502,7 +502,7 @@ public final class ZoneFiles {
         Files.newDirectoryStream(workDir.resolve(FOLDER), "*" + SUFFIX + "{,.jnl}")) {
       for (Path file : all) {
         String name = file.getFileName().toString().replaceFirst("\\.jnl$", "");
-        if (!wanted.contains(name)) {
+        if (!wanted.contains(name) && !begun.contains(name)) { // more may have been begun by now
           others.add(name);
         }
       }

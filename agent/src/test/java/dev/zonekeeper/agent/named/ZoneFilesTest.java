@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +111,29 @@ class ZoneFilesTest {
     assertThat(kept.resolve("reason.txt")).content().contains("the journal cannot be read");
     assertThat(files.file(ZONE)).doesNotExist();
     assertThat(files.journal(ZONE)).doesNotExist();
+  }
+
+  @Test
+  void alsoOneThatIsBegunWhileSomebodyLooks() throws Exception {
+    Path seed = Files.writeString(folder.resolve("seed"), "data");
+    List<Name> zones =
+        IntStream.range(0, 500).mapToObj(i -> Name.fromConstantString("z" + i + ".")).toList();
+    FutureTask<Void> making =
+        new FutureTask<>(() -> {
+          for (Name zone : zones) {
+            files.begin(zone, "7", seed);
+          }
+          return null;
+        });
+
+    Thread.ofPlatform().start(making);
+    while (!making.isDone()) {
+      files.quarantineAllBut(Map.of(), Set.of(), Map.of());
+    }
+
+    making.get();
+    files.ids(zones.stream().collect(Collectors.toMap(zone -> zone, _ -> "7")));
+    assertThat(zones).filteredOn(zone -> !files.exist(zone)).isEmpty();
   }
 
   @Test
