@@ -126,6 +126,7 @@ class ZoneFilesTest {
           return null;
         });
 
+    files.begin(ZONE, "7", seed); // makes the folder
     Thread.ofPlatform().start(making);
     while (!making.isDone()) {
       files.quarantineAllBut(Map.of(), Set.of(), Map.of());
