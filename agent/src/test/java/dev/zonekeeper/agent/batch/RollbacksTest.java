@@ -176,9 +176,7 @@ class RollbacksTest {
   void not_if_that_answer_says_that_nothing_was_taken_back(int rcode) throws Exception {
     zone.isHidden();
     lateRcode = rcode;
-    Update update = new Update(NamedFixture.ZONE);
-    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), Type.NS));
-    ClientUpdate wide = Updates.read(Updates.signed(update));
+    ClientUpdate wide = deletingAtManyNames(Type.NS);
     Exchanger way = safeguards.wayOf(List.of(wide), late);
     assertThatThrownBy(() -> way.exchange(wide.message(), Duration.ZERO))
         .isInstanceOf(OutcomeUnknownException.class);
@@ -192,9 +190,7 @@ class RollbacksTest {
   @Test
   void the_next_one_that_has_waited_for_its_place_does_not_come_before_the_rest() throws Exception {
     zone.isHidden();
-    Update update = new Update(NamedFixture.ZONE);
-    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), Type.RP));
-    ClientUpdate wide = Updates.read(Updates.signed(update));
+    ClientUpdate wide = deletingAtManyNames(Type.RP);
     Exchanger way = safeguards.wayOf(List.of(wide), late);
     assertThatThrownBy(() -> way.exchange(wide.message(), Duration.ZERO))
         .isInstanceOf(OutcomeUnknownException.class);
@@ -276,6 +272,12 @@ class RollbacksTest {
     ClientUpdate light = Updates.read(Updates.addingAndDeleting("x", 390));
     assertThat(safeguards.refusal(light)).isEmpty();
     return light;
+  }
+
+  private static ClientUpdate deletingAtManyNames(int type) throws Exception {
+    Update update = new Update(NamedFixture.ZONE);
+    IntStream.range(0, 98).forEach(i -> update.delete(Updates.name("n" + i), type));
+    return Updates.read(Updates.signed(update));
   }
 
   private void send(ClientUpdate update, int rcode, Duration takes) throws Exception {
