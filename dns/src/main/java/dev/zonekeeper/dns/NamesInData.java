@@ -1,5 +1,6 @@
 package dev.zonekeeper.dns;
 
+import java.io.IOException;
 import org.xbill.DNS.Type;
 
 /**
@@ -43,6 +44,27 @@ final class NamesInData {
       at = next;
     }
     return length;
+  }
+
+  /**
+   * The data with its names written out.
+   *
+   * @throws IOException one is none, or goes beyond the data
+   */
+  static byte[] writtenOut(byte[] message, RecordCursor record) throws IOException {
+    Names names = names(message, record);
+    int at = Math.min(record.dataAt() + names.offset, record.end());
+    ByteSink data =
+        new ByteSink(record.dataLength()).bytes(message, record.dataAt(), at - record.dataAt());
+    for (int left = names.count; left > 0 && at < record.end(); left--) {
+      byte[] name = Wire.octetsOfName(message, at);
+      at = Wire.skipName(message, at);
+      if (name == null || at > record.end()) {
+        throw new IOException("a name in a record of " + record.owner() + " has no end");
+      }
+      data.bytes(name);
+    }
+    return data.bytes(message, at, record.end() - at).toBytes();
   }
 
   /** Whether each is a name, with all that its pointers lead to; none of those is the header. */

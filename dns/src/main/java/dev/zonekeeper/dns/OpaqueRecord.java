@@ -14,7 +14,7 @@ final class OpaqueRecord extends Record {
   private static final long serialVersionUID = 1;
 
   /** Type, class, TTL, length of the data. */
-  private static final int FIXED_PART = 10;
+  static final int FIXED_PART = 10;
 
   /** All of it, without pointers: it is written once for each member, and twice by each. */
   private final byte[] wire;

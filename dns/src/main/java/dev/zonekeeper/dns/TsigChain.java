@@ -79,7 +79,7 @@ final class TsigChain {
             unsigned.algorithm(),
             unsigned.timeSigned(),
             unsigned.fudge(),
-            macOf(message, unsigned),
+            macOf(NOTHING, message, unsigned),
             unsigned.originalId(),
             unsigned.error(),
             unsigned.other());
@@ -92,10 +92,15 @@ final class TsigChain {
    * only then.
    */
   TsigError verify(byte[] message, TsigRr tsig) {
+    return verify(NOTHING, message, tsig);
+  }
+
+  /** The same for one that comes after these messages without a TSIG record. */
+  TsigError verify(byte[] unsigned, byte[] message, TsigRr tsig) {
     if (!tsig.key().equals(key.name()) || !tsig.algorithm().equals(key.hmac().wireName())) {
       return TsigError.BADKEY;
     }
-    byte[] expected = macOf(tsig.without(message), tsig);
+    byte[] expected = macOf(unsigned, tsig.without(message), tsig);
     if (tsig.mac().length < expected.length) {
       return isPrefix(tsig.mac(), expected) ? TsigError.BADTRUNC : TsigError.BADSIG;
     }
@@ -119,12 +124,13 @@ final class TsigChain {
     continuation = true;
   }
 
-  private byte[] macOf(byte[] message, TsigRr tsig) {
+  private byte[] macOf(byte[] before, byte[] message, TsigRr tsig) {
     Mac mac = key.mac();
     if (priorMac.length > 0) {
       mac.update(new ByteSink(2).u16(priorMac.length).toBytes());
       mac.update(priorMac);
     }
+    mac.update(before);
     mac.update(message);
     ByteSink variables = new ByteSink(tsig.key().length() + tsig.algorithm().length() + 18);
     if (continuation) {

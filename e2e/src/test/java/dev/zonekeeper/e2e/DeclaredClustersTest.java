@@ -226,7 +226,10 @@ class DeclaredClustersTest {
   @Test
   void a_zone_begins_with_what_the_server_has_that_had_it(@TempDir Path folder) throws IOException {
     try (BareServer before = new BareServer(folder, "moved.example")) {
-      before.update("moved.example", "add laptop.moved.example 60 A 192.0.2.7");
+      before.update(
+          "moved.example",
+          "add laptop.moved.example 60 A 192.0.2.7",
+          "add laptop.moved.example 60 APL 2:::ffff:0:0/96");
       operator.serverElsewhere(before);
 
       operator.apply(
@@ -238,6 +241,7 @@ class DeclaredClustersTest {
       operator.awaitEvent("moved", "Imported", "");
     }
     member.awaitAnswer("laptop.moved.example", "A", "192.0.2.7");
+    assertThat(member.dig("laptop.moved.example", "APL")).isEqualTo("2:::ffff:0.0.0.0/96");
     member.awaitAnswer("moved.example", "NS", "ns.moved.example.");
   }
 

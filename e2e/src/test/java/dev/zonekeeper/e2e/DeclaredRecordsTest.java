@@ -128,6 +128,19 @@ class DeclaredRecordsTest {
     assertThat(server.ask("grown.example.com", "TXT")).hasSize(2);
   }
 
+  @Test
+  void what_others_have_put_there_need_not_be_a_record_that_a_library_can_read() {
+    server.update(
+        ZONE,
+        "add strange.example.com 60 APL 2:::ffff:0:0/96",
+        "add strange.example.com 60 GPOS far 200 0");
+
+    operator.apply(record("ARecord", "strange", "name: strange, ipv4Addresses: [192.0.2.1]"));
+
+    operator.awaitReason("ARecord", "strange", "Published");
+    assertThat(server.ask("strange.example.com", "GPOS")).hasSize(1);
+  }
+
   /** Without a zone, its status is written at once: just when the next edit comes. */
   @Test
   void an_edit_is_seen_that_comes_while_the_status_is_written() {

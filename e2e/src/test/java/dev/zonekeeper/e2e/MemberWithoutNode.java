@@ -132,6 +132,15 @@ final class MemberWithoutNode implements AutoCloseable {
         .untilAsserted(() -> assertThat(Answers.at(address, name, type)).containsExactly(data));
   }
 
+  /** The data as {@code dig} has it, which reads more than dnsjava. */
+  String dig(String name, String type) {
+    String server = "@" + address.getHostString();
+    return Program.of("dig", "+short", server, "-p", "" + address.getPort(), name, type)
+        .run()
+        .out()
+        .strip();
+  }
+
   void kill() {
     agent.close();
   }

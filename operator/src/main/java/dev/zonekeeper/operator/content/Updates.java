@@ -1,15 +1,15 @@
 package dev.zonekeeper.operator.content;
 
+import static dev.zonekeeper.dns.ExactRecords.withTtl;
+
 import dev.zonekeeper.operator.content.Difference.Change;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
@@ -131,15 +131,6 @@ public final class Updates {
       update.present(withTtl(seen, 0));
       size += seen.toWire(Section.PREREQ).length;
     }
-  }
-
-  private static Record withTtl(Record record, long ttl) {
-    if (record.getTTL() == ttl) {
-      return record;
-    }
-    byte[] wire = record.toWire(Section.ANSWER);
-    byte[] data = Arrays.copyOfRange(wire, record.getName().length() + FIELDS, wire.length);
-    return Record.newRecord(record.getName(), record.getType(), DClass.IN, ttl, data);
   }
 
   private void add(Record record) {

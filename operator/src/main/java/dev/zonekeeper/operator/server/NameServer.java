@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator.server;
 
+import dev.zonekeeper.dns.FullTransfer;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.operator.content.ZoneCopy;
@@ -23,8 +24,6 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
-import org.xbill.DNS.ZoneTransferException;
-import org.xbill.DNS.ZoneTransferIn;
 
 /**
  * A server that gives zones out and takes updates of them.
@@ -96,20 +95,17 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
    */
   public void transfer(Name zone, Consumer<Record> each) throws ServerFailure {
     try {
-      ZoneTransferIn transfer =
-          ZoneTransferIn.newAXFR(zone, at, key.map(TsigKey::tsig).orElse(null));
-      transfer.setTimeout(TRANSFER);
-      Transfer.run(transfer, SILENCE, each);
-    } catch (ZoneTransferException refused) {
+      new FullTransfer(at, key, SILENCE, TRANSFER).run(zone, each);
+    } catch (FullTransfer.Refused refused) {
       throw refusedTransfer(zone, refused);
     } catch (IOException silent) {
       throw unreachable(silent);
     }
   }
 
-  private ServerFailure refusedTransfer(Name zone, ZoneTransferException refused) {
-    String why = String.valueOf(refused.getMessage());
-    if (why.contains("TSIG") || why.contains("BAD")) {
+  private ServerFailure refusedTransfer(Name zone, FullTransfer.Refused refused) {
+    String why = refused.getMessage();
+    if (why.startsWith("TSIG")) {
       return keyRefused(why, refused);
     }
     if (why.contains("NOTAUTH")) {
