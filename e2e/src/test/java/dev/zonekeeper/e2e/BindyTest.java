@@ -334,6 +334,33 @@ class BindyTest {
     awaitOurs("DNSRecordSet", "earlier-www-a", "/spec/values/0", "192.0.2.2");
   }
 
+  /** That resource keeps its records for as long as it cannot be read. */
+  @ParameterizedTest
+  @CsvSource({"mistyped, www, AA", "misnamed, www.other., A"})
+  void a_typo_in_an_inline_record_is_an_edit_of_its_set(String zone, String name, String type) {
+    String spec =
+        "zoneName: %s.example, clusterRef: later, records: [{name: %s, type: %s, values: [192.0.2.2]}]";
+    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, "www", "A")));
+    var sets =
+        operator
+            .client()
+            .genericKubernetesResources(OURS, "DNSRecordSet")
+            .inNamespace("bindy")
+            .withLabel("zonekeeper.dev/of-zone", zone);
+    String set =
+        await()
+            .atMost(OperatorOnApi.SOON)
+            .until(() -> sets.list().getItems(), all -> !all.isEmpty())
+            .getFirst()
+            .getMetadata()
+            .getName();
+
+    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, name, type)));
+
+    awaitOurs("DNSRecordSet", set, "/spec/type", type);
+    awaitOurs("DNSRecordSet", set, "/spec/name", name);
+  }
+
   @Test
   void a_deletion_that_is_refused_keeps_no_other_from_being_done() {
     String policy =

@@ -31,12 +31,13 @@ final class Attempts {
    * @param state another one when something else is wanted, or somebody has changed what is there
    */
   List<Made> untried(List<Made> all, Function<Made, String> state) {
-    return all.stream()
-        .filter(made -> {
-          Attempt attempt = last.get(made.key());
-          return attempt == null || !attempt.state.equals(state.apply(made));
-        })
-        .toList();
+    return all.stream().filter(made -> !wasTried(made, state.apply(made))).toList();
+  }
+
+  /** Whether the last attempt has left it in that state. */
+  boolean wasTried(Made made, String state) {
+    Attempt attempt = last.get(made.key());
+    return attempt != null && attempt.state.equals(state);
   }
 
   /** Of those that have failed, the ones whose turn it is. */

@@ -40,6 +40,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -355,7 +356,12 @@ public final class BindyBridge implements AutoCloseable {
       return false;
     }
     all.forEach(made -> attempts.failure(made).ifPresent(why -> tell(made, cannot, why)));
-    return mirror.tell(sources, translation, cannot, this::find);
+    return mirror.tell(sources, translation, cannot, this::seen);
+  }
+
+  private Mirror.Seen seen(Made made) {
+    GenericKubernetesResource there = find(made);
+    return new Mirror.Seen(there, attempts.wasTried(made, state(made, there)));
   }
 
   /** Whether what has its name was made of the same resources. */
@@ -378,7 +384,31 @@ public final class BindyBridge implements AutoCloseable {
         called.add(made);
       }
     }
-    return called;
+    return called.stream().map(made -> asTheSetItWas(made, others)).toList();
+  }
+
+  /**
+   * An inline record with a typo in its name or type takes the resource that has the other of the
+   * two: what that has in DNS stays while it cannot be read.
+   *
+   * @param left those that no inline record asks for any more
+   */
+  private Made asTheSetItWas(Made made, Map<List<String>, Queue<String>> left) {
+    if (!made.kind().equals(Translation.INLINE) || find(made) != null || made.namesASet()) {
+      return made;
+    }
+    List<String> now = entry(sources(made), made.manifest().get("spec")::path);
+    return IntStream.of(1, 2)
+        .boxed()
+        .flatMap(same ->
+            left.entrySet().stream()
+                .filter(was -> was.getKey().getFirst().equals(now.getFirst()))
+                .filter(was -> was.getKey().get(same).equals(now.get(same))))
+        .map(Map.Entry::getValue)
+        .filter(names -> !names.isEmpty())
+        .findFirst()
+        .map(names -> made.called(names.remove()))
+        .orElse(made);
   }
 
   /** By {@link #entry}, those of inline records that an earlier release has named. */

@@ -32,6 +32,30 @@ final class Mirror {
   private final KubernetesClient client;
   private final InstantSource clock;
 
+  /**
+   * One of ours as it is known here.
+   *
+   * @param resource null: it is not there
+   * @param isLatest false: it has been changed since, or has to be
+   */
+  record Seen(GenericKubernetesResource resource, boolean isLatest) {
+    JsonNode status() {
+      return resource == null
+          ? JSON.createObjectNode()
+          : JSON.valueToTree(resource.getAdditionalProperties().get("status"));
+    }
+
+    /** Missing while it is about an earlier spec. */
+    JsonNode ready(JsonNode status) {
+      boolean isAboutIt =
+          resource != null
+              && isLatest
+              && status.path("observedGeneration").asLong()
+                  == resource.getMetadata().getGeneration();
+      return isAboutIt ? status.path("conditions").path(0) : JSON.missingNode();
+    }
+  }
+
   Mirror(KubernetesClient client, InstantSource clock) {
     this.client = client;
     this.clock = clock;
@@ -46,7 +70,7 @@ final class Mirror {
       List<Foreign> all,
       Translation translation,
       Map<String, String> cannot,
-      Function<Made, GenericKubernetesResource> find) {
+      Function<Made, Seen> find) {
     Map<Foreign, Set<Made>> madeOf = new HashMap<>();
     for (Made made : translation.made()) {
       made.by().forEach(by -> madeOf.computeIfAbsent(by, _ -> new LinkedHashSet<>()).add(made));
@@ -62,8 +86,7 @@ final class Mirror {
   }
 
   /** Returns whether something was written. */
-  private boolean tell(
-      Foreign one, List<Made> made, String cannot, Function<Made, GenericKubernetesResource> find) {
+  private boolean tell(Foreign one, List<Made> made, String cannot, Function<Made, Seen> find) {
     try {
       boolean isReleased = release(one);
       if (one.resource().isMarkedForDeletion()) {
@@ -109,22 +132,15 @@ final class Mirror {
   }
 
   private ObjectNode status(
-      Foreign one,
-      List<Made> made,
-      String cannot,
-      Function<Made, GenericKubernetesResource> find,
-      ObjectNode before) {
+      Foreign one, List<Made> made, String cannot, Function<Made, Seen> find, ObjectNode before) {
     boolean isReady = cannot == null && !made.isEmpty();
     String reason = cannot == null ? "ReconcileSucceeded" : "NotTranslated";
     String message = cannot == null ? "it is as declared" : cannot;
     ObjectNode status = JSON.createObjectNode();
     for (Made ours : made) {
-      GenericKubernetesResource there = find.apply(ours);
-      JsonNode its =
-          there == null
-              ? JSON.createObjectNode()
-              : JSON.valueToTree(there.getAdditionalProperties().get("status"));
-      JsonNode ready = its.path("conditions").path(0);
+      Seen there = find.apply(ours);
+      JsonNode its = there.status();
+      JsonNode ready = there.ready(its);
       if (isReady && !ready.path("status").asText().equals("True")) {
         isReady = false;
         reason = ready.path("reason").asText("Progressing");

@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.TextParseException;
 
 /**
  * What Bindy's resources of one namespace mean here.
@@ -77,6 +79,21 @@ record Translation(List<Made> made, Map<String, String> cannot) {
               && !manifest.at("/metadata/labels").has(ZONE)
               && now.containsKey(ZONE);
       return stays ? Map.of(ZONE, now.get(ZONE)) : Map.of();
+    }
+
+    /** Whether an inline record has a type that can be declared, and a name in its zone. */
+    boolean namesASet() {
+      JsonNode spec = manifest.get("spec");
+      try {
+        var _ =
+            dev.zonekeeper.operator.content.Claim.key(
+                Name.fromString(Translator.zoneName(by.getFirst()), Name.root),
+                spec.path("name").asText(),
+                spec.path("type").asText());
+        return true;
+      } catch (IllegalArgumentException | TextParseException _) {
+        return false;
+      }
     }
 
     Made called(String name) {
