@@ -337,6 +337,7 @@ final class LeaderTurn {
     Set<MemberId> leaving = new HashSet<>(lease.inSync());
     leaving.removeIf(member -> t.s.primarySet().contains(member.name()));
     leaving.addAll(t.s.lagging);
+    leaving.addAll(WaitedFor.overdue(t));
     return InSync.wanted(lease.inSync(), leaving, joining, t.s.self, t.s.requiredInSync());
   }
 

@@ -150,6 +150,9 @@ public final class Standing {
   /** The edition of this term's lease that named somebody no more, or began the term. */
   Lease.Edition removedIn = Lease.Edition.NONE;
 
+  /** When that lease was known to be written. */
+  Duration removedAt = NEVER;
+
   /** What the committers were told last. */
   Optional<Action.WaitFor> waitsFor = Optional.empty();
 
@@ -213,6 +216,7 @@ public final class Standing {
     c.joining = joining;
     c.leaving = leaving;
     c.removedIn = removedIn;
+    c.removedAt = removedAt;
     c.waitsFor = waitsFor;
     c.takesWritesIn = takesWritesIn;
     c.wantedEpoch = wantedEpoch;

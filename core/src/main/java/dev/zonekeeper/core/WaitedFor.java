@@ -7,6 +7,9 @@ import java.util.Set;
 
 /** Whom the leader's commits wait for, while the in-sync set changes. */
 final class WaitedFor {
+  /** So many times the silence limit has a member to keep a removal. */
+  private static final int PATIENCE = 3;
+
   private WaitedFor() {}
 
   /** The lease that this member holds names others in sync now. */
@@ -15,6 +18,7 @@ final class WaitedFor {
     leaving.removeAll(now.inSync());
     if (!leaving.isEmpty()) {
       t.s.removedIn = now.edition();
+      t.s.removedAt = t.now.elapsed();
     }
     leaving.addAll(t.s.leaving);
     leaving.removeAll(now.inSync());
@@ -36,11 +40,27 @@ final class WaitedFor {
     return !t.s.keptEdition().isOlderThan(t.s.removedIn);
   }
 
+  /** The others in sync that have not. */
+  private static Set<MemberId> notKeptBy(Turn t) {
+    Set<MemberId> members = new HashSet<>(t.s.inSync());
+    members.removeIf(member -> member.equals(t.s.self) || hasKeptRemovals(t, member));
+    return members;
+  }
+
+  /**
+   * Those for whose sake commits have waited too long for one that was taken out: they have to go,
+   * too. They would never be seen to lag, as no update is taken meanwhile that they could confirm.
+   */
+  static Set<MemberId> overdue(Turn t) {
+    boolean isLate =
+        !t.s.leaving.isEmpty()
+            && t.now.isAtOrAfter(
+                t.s.removedAt.plus(t.s.settings.silenceLimit().multipliedBy(PATIENCE)));
+    return isLate ? notKeptBy(t) : Set.of();
+  }
+
   private static void letGo(Turn t) {
-    if (hasKeptRemovals(t)
-        && t.s.inSync().stream()
-            .filter(member -> !member.equals(t.s.self))
-            .allMatch(member -> hasKeptRemovals(t, member))) {
+    if (hasKeptRemovals(t) && notKeptBy(t).isEmpty()) {
       t.s.leaving = Set.of();
     }
   }

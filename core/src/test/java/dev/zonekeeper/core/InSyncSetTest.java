@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who joins is waited for before the lease says so; who leaves, until after. */
 class InSyncSetTest {
@@ -134,6 +136,39 @@ class InSyncSetTest {
     assertThat(a.waitsFor()).containsExactlyInAnyOrder(B, C);
     a.hears(B, removal);
     assertThat(a.waitsFor()).containsExactly(B);
+  }
+
+  /** It is dead, or its disk is; nothing is committed meanwhile by which that would show. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberThatDoesNotKeepTheRemovalOfAnotherIsTakenOutAsWell(boolean isHeard) {
+    MemberId d = new MemberId("d", "1");
+    Play a = Play.started(A, Play.settings(2, "a", "b", "c", "d"), Memory.NOTHING);
+    a.sees(Play.lease(6).primaries("a", "b", "c", "d").inSync(A, B, C, d).build());
+    a.writeApplied().on(new Event.Promoted(7));
+    Lease.Edition before = a.lease().edition();
+    a.hears(B).hears(d, before).on(new Event.Lagging(C)).writeApplied();
+
+    a.afterMillis(2000).writeApplied();
+    assertThat(a.lease().inSync()).containsExactlyInAnyOrder(A, B, d);
+    assertThat(a.waitsFor()).containsExactlyInAnyOrder(B, C, d);
+
+    (isHeard ? a.hears(d, before) : a).afterMillis(1000).writeApplied();
+    assertThat(a.lease().inSync()).containsExactlyInAnyOrder(A, B);
+    assertThat(a.waitsFor()).containsExactly(B);
+  }
+
+  @Test
+  void ifItCannotBeSparedThenAsSoonAsAnotherComesIn() {
+    Play a = Play.leader(A, A, B, OLD_C);
+    a.hears(B, a.lease().edition()).on(new Event.Lagging(OLD_C)).writeApplied();
+
+    a.afterMillis(3000).writeApplied();
+    assertThat(a.lease().inSync()).containsExactlyInAnyOrder(A, B);
+
+    a.hears(C).on(new Event.CaughtUp(C)).on(new Event.Covered(C)).writeApplied();
+    assertThat(a.lease().inSync()).containsExactlyInAnyOrder(A, C);
+    assertThat(a.waitsFor()).containsExactly(C);
   }
 
   @Test
