@@ -17,7 +17,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -29,7 +28,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +47,6 @@ final class ClusterUpkeep {
 
   /** After that objects are put right again though nobody has changed the resource. */
   private static final Duration REPEAT = Duration.ofMinutes(1);
-
-  private static final Duration STUCK = Duration.ofMinutes(5);
 
   private final KubernetesClient client;
   private final Api api;
@@ -203,7 +199,7 @@ final class ClusterUpkeep {
    * @return the set as it is then
    */
   private StatefulSet rollOn(ClusterPlan plan, StatefulSet set, Optional<Lease> lease) {
-    if (set == null || Rollout.partition(set) == 0) {
+    if (set == null || (Rollout.partition(set) == 0 && !ClusterView.isChanging(set))) {
       return set;
     }
     int next = rollout(plan, set, lease).next();
@@ -223,7 +219,7 @@ final class ClusterUpkeep {
             .flatMap(one -> one.inSync().stream())
             .map(MemberId::name)
             .collect(Collectors.toSet());
-    return new Rollout(set, pods(plan).toList(), inSync);
+    return new Rollout(set, pods(plan).toList(), inSync, Instant.now());
   }
 
   /** Who was about to go may lead now, and members follow nobody whom their file lacks. */
@@ -382,11 +378,10 @@ final class ClusterUpkeep {
    */
   private boolean isToBeMended(
       Bind9Cluster cluster, ClusterPlan plan, StatefulSet primaries, Lease lease) {
-    String limit = Instant.now().minus(STUCK).truncatedTo(ChronoUnit.SECONDS).toString();
     Set<String> stuck =
         pods(plan)
             .filter(pod -> pod.getMetadata().getName().startsWith(plan.name(Kind.PRIMARY) + "-"))
-            .filter(pod -> !Readiness.isPodReady(pod) && notReadySince(pod).compareTo(limit) < 0)
+            .filter(pod -> Rollout.isStuck(pod, Instant.now()))
             .map(pod -> pod.getMetadata().getName())
             .collect(Collectors.toSet());
     int inSync = lease.inSync().size();
@@ -397,15 +392,6 @@ final class ClusterUpkeep {
     boolean isFirst =
         stuck.contains(plan.name(Kind.PRIMARY) + "-" + (primaries.getSpec().getReplicas() - 1));
     return !stuck.isEmpty() && isDataSafe && (isAskedFor || isFirst || inSync != plan.minInSync());
-  }
-
-  /** As Kubernetes writes it: such times are in order as they are. */
-  private static String notReadySince(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .filter(condition -> condition.getType().equals("Ready"))
-        .map(PodCondition::getLastTransitionTime)
-        .findFirst()
-        .orElse(pod.getMetadata().getCreationTimestamp());
   }
 
   private static OwnerReference owner(Bind9Cluster cluster) {

@@ -1,12 +1,16 @@
 package dev.zonekeeper.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -21,8 +25,9 @@ import java.util.stream.IntStream;
  * @param pods those of the cluster
  * @param inSync the names of the members that have all data
  */
-public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync) {
+public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Instant now) {
   private static final String REVISION = "controller-revision-hash";
+  private static final Duration STUCK = Duration.ofMinutes(5);
 
   /** The number of the first pod that may be replaced now; 0: all. */
   public static int partition(StatefulSet set) {
@@ -32,24 +37,50 @@ public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync) {
         .orElse(0);
   }
 
-  /** The partition with which a change begins. */
+  /** Whether it has not been ready for so long that waiting does not help it. */
+  public static boolean isStuck(Pod pod, Instant now) {
+    String since =
+        pod.getStatus().getConditions().stream()
+            .filter(condition -> condition.getType().equals("Ready"))
+            .map(PodCondition::getLastTransitionTime)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(pod.getMetadata().getCreationTimestamp());
+    return !Readiness.isPodReady(pod) && Instant.parse(since).plus(STUCK).isBefore(now);
+  }
+
+  /** The partition with which a change begins. It is tried on no ready pod but the last. */
   public int first() {
-    return upTo(_ -> true);
+    return upTo(
+        _ -> true, i -> isStuck(i) || numbers().noneMatch(other -> other >= i && isReady(other)));
   }
 
   /** That with which it goes on. */
   public int next() {
-    int now = partition(set);
-    return numbers().filter(i -> i >= now).allMatch(this::isDone) ? upTo(i -> !isDone(i)) : now;
+    int partition = partition(set);
+    if (!isObserved()) {
+      return partition;
+    }
+    if (numbers().anyMatch(i -> isNew(i) && !isReady(i))) {
+      // Once it has mended what it may, the others are out of its reach again.
+      boolean hasMoreToMend = from(partition).anyMatch(i -> !isNew(i) && !isReady(i));
+      return hasMoreToMend
+          ? partition
+          : from(partition).filter(i -> !isNew(i)).max().orElse(partition - 1) + 1;
+    }
+    if (from(partition).allMatch(this::isNew)) {
+      return upTo(i -> !isNew(i), i -> !isReady(i));
+    }
+    return Math.min(partition, upTo(i -> !isNew(i), this::isStuck));
   }
 
   /**
-   * The last of the old ones; and those that are not ready, as Kubernetes waits for them and the
-   * change may be what mends them. But not one that would take acknowledged data along.
+   * The last of the old ones; and those that it may mend, as Kubernetes waits for them. But not one
+   * that would take acknowledged data along.
    */
-  private int upTo(IntPredicate isOld) {
+  private int upTo(IntPredicate isOld, IntPredicate mayMend) {
     int last = numbers().filter(isOld).max().orElse(0);
-    int broken = numbers().filter(i -> !isReady(i)).min().orElse(last);
+    int broken = numbers().filter(mayMend).min().orElse(last);
     int needed =
         numbers()
             .filter(
@@ -61,19 +92,29 @@ public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync) {
   }
 
   private IntStream numbers() {
-    return IntStream.range(0, set.getSpec().getReplicas());
+    return from(0);
   }
 
-  /** The revision in the status is that of the set's pods only when it has been observed. */
-  private boolean isDone(int number) {
+  private IntStream from(int number) {
+    return IntStream.range(number, set.getSpec().getReplicas());
+  }
+
+  /** The revision in the status is that of the set's pods only then. */
+  private boolean isObserved() {
     StatefulSetStatus status = set.getStatus();
     return status != null
-        && set.getMetadata().getGeneration().equals(status.getObservedGeneration())
-        && isReady(number)
-        && pod(number)
-            .map(pod -> pod.getMetadata().getLabels().get(REVISION))
-            .filter(revision -> revision.equals(status.getUpdateRevision()))
-            .isPresent();
+        && set.getMetadata().getGeneration().equals(status.getObservedGeneration());
+  }
+
+  private boolean isNew(int number) {
+    return pod(number)
+        .map(pod -> pod.getMetadata().getLabels().get(REVISION))
+        .filter(revision -> revision.equals(set.getStatus().getUpdateRevision()))
+        .isPresent();
+  }
+
+  private boolean isStuck(int number) {
+    return pod(number).filter(pod -> isStuck(pod, now)).isPresent();
   }
 
   private boolean isReady(int number) {

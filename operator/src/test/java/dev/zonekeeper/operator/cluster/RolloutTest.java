@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -14,18 +15,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pods are letters, from number 0 on: O is old and N is new, in lower case if it is not ready, and
- * a hyphen is none. Number 0 is in sync.
+ * a hyphen is none. x is old and has not been ready for long. Number 0 is in sync.
  */
 class RolloutTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
   @ParameterizedTest
   @CsvSource({
     "OOO, pvc, 2",
     "O, pvc, 0",
     "O--, emptyDir, 1",
-    "OoN, pvc, 1",
+    "OxN, pvc, 1",
+    "OoN, pvc, 2",
+    "nNN, pvc, 2",
+    "xOO, pvc, 0",
     "ooo, pvc, 0",
     "ooo, emptyDir, 1",
-    "-OO, emptyDir, 0"
+    "-OO, emptyDir, 2"
   })
   void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
       String pods, String storage, int partition) {
@@ -46,7 +52,16 @@ class RolloutTest {
     "NNN, pvc, 2, 0",
     "NN, pvc, 2, 0",
     "nNN, emptyDir, 0, 0",
-    "OOO, pvc, 0, 0"
+    "OOO, pvc, 0, 0",
+    "oOO, pvc, 2, 2",
+    "xOO, pvc, 2, 0",
+    "xOn, pvc, 2, 2",
+    "-OO, pvc, 0, 0",
+    "noO, pvc, 0, 0",
+    "nOO, pvc, 0, 3",
+    "noO, pvc, 3, 3",
+    "NOO, pvc, 3, 2",
+    "NON, pvc, 2, 1"
   })
   void it_goes_on_when_the_new_ones_are_ready(String pods, String storage, int now, int next) {
     assertThat(rollout(pods, storage, now, 1).next()).isEqualTo(next);
@@ -75,19 +90,20 @@ class RolloutTest {
             .filter(i -> pods.charAt(i) != '-')
             .mapToObj(i -> pod(i, pods.charAt(i)))
             .toList();
-    return new Rollout(set, all, Set.of("demo-primary-0"));
+    return new Rollout(set, all, Set.of("demo-primary-0"), NOW);
   }
 
   private static Pod pod(int number, char letter) {
     return Serialization.unmarshal(
         """
         metadata: {name: demo-primary-%d, labels: {controller-revision-hash: %s}}
-        status: {conditions: [{type: Ready, status: "%s"}]}
+        status: {conditions: [{type: Ready, status: "%s", lastTransitionTime: "%s"}]}
         """
             .formatted(
                 number,
                 Character.toLowerCase(letter) == 'n' ? "new" : "old",
-                Character.isUpperCase(letter) ? "True" : "False"),
+                Character.isUpperCase(letter) ? "True" : "False",
+                NOW.minusSeconds(letter == 'x' ? 301 : 299)),
         Pod.class);
   }
 }
