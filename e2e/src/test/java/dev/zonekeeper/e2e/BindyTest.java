@@ -334,31 +334,43 @@ class BindyTest {
     awaitOurs("DNSRecordSet", "earlier-www-a", "/spec/values/0", "192.0.2.2");
   }
 
-  /** That resource keeps its records for as long as it cannot be read. */
   @ParameterizedTest
-  @CsvSource({"mistyped, www, AA", "misnamed, www.other., A"})
-  void a_typo_in_an_inline_record_is_an_edit_of_its_set(String zone, String name, String type) {
+  @CsvSource({"unknown, www, TXTT", "dotted, www, TXT.", "outside, www.b., TXT", "dash, www-, TXT"})
+  void a_typo_in_an_inline_record_takes_nothing_away(String zone, String name, String type) {
     String spec =
-        "zoneName: %s.example, clusterRef: later, records: [{name: %s, type: %s, values: [192.0.2.2]}]";
-    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, "www", "A")));
-    var sets =
-        operator
-            .client()
-            .genericKubernetesResources(OURS, "DNSRecordSet")
-            .inNamespace("bindy")
-            .withLabel("zonekeeper.dev/of-zone", zone);
-    String set =
-        await()
-            .atMost(OperatorOnApi.SOON)
-            .until(() -> sets.list().getItems(), all -> !all.isEmpty())
-            .getFirst()
-            .getMetadata()
-            .getName();
+        "zoneName: %s.example, clusterRef: later, records: [{name: %s, type: %s, values: [one]}, {name: www, type: TXT, values: [two]}]";
+    String good = spec.formatted(zone, "www", "TXT");
+    operator.apply(theirs("DNSZone", zone, good), theirs("TXTRecord", zone, "name: a, text: [a]"));
+    await().atMost(OperatorOnApi.SOON).until(() -> textsAtWww(zone).size() == 2);
+    awaitOurs("TXTRecord", zone, "/spec/name", "a");
 
-    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, name, type)));
+    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, name, type) + ", ttl: 7"));
+    awaitOurs("DNSZone", zone, "/spec/ttl", "7");
+    operator.deleteIn("bindy", THEIRS, "TXTRecord", zone); // seen when a round has come to its end
+    awaitOurs("TXTRecord", zone, "/spec/name", "");
 
-    awaitOurs("DNSRecordSet", set, "/spec/type", type);
-    awaitOurs("DNSRecordSet", set, "/spec/name", name);
+    assertThat(textsAtWww(zone)).containsExactlyInAnyOrder("one", "two");
+
+    operator.apply(theirs("DNSZone", zone, spec.formatted(zone, "web", "TXT")));
+
+    await()
+        .atMost(OperatorOnApi.SOON)
+        .untilAsserted(() -> assertThat(textsAtWww(zone)).containsExactly("two"));
+  }
+
+  private List<String> textsAtWww(String zone) {
+    return operator
+        .client()
+        .genericKubernetesResources(OURS, "DNSRecordSet")
+        .inNamespace("bindy")
+        .withLabel("zonekeeper.dev/of-zone", zone)
+        .list()
+        .getItems()
+        .stream()
+        .filter(
+            set -> "www".equals(set.get("spec", "name")) && "TXT".equals(set.get("spec", "type")))
+        .map(set -> set.<String>get("spec", "values", 0))
+        .toList();
   }
 
   @Test

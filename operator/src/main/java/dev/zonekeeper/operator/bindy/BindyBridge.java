@@ -40,7 +40,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -338,7 +337,8 @@ public final class BindyBridge implements AutoCloseable {
    * @return false: that is more than its share of a round
    */
   private boolean bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
-    Translation translation = new Translation(asTheyAreCalled(anew.made()), anew.cannot());
+    Translation translation =
+        new Translation(withoutHeldSets(asTheyAreCalled(anew.made()), wanted), anew.cannot());
     Map<String, String> cannot = new HashMap<>(translation.cannot());
     List<Made> all = new ArrayList<>();
     Comparator<Made> holdersFirst = Comparator.comparing(made -> !isThere(made));
@@ -378,37 +378,38 @@ public final class BindyBridge implements AutoCloseable {
       if (made.kind().equals("DNSZone")) {
         called.add(asTheZoneIsCalled(made));
       } else if (made.kind().equals(Translation.INLINE) && find(made) == null) {
-        Queue<String> names = others.get(entry(sources(made), made.manifest().get("spec")::path));
+        Queue<String> names = others.get(entry(made));
         called.add(names == null || names.isEmpty() ? made : made.called(names.remove()));
       } else {
         called.add(made);
       }
     }
-    return called.stream().map(made -> asTheSetItWas(made, others)).toList();
+    return called;
   }
 
   /**
-   * An inline record with a typo in its name or type takes the resource that has the other of the
-   * two: what that has in DNS stays while it cannot be read.
+   * An inline record that is gone may be the one with a typo in its name or type. So while its zone
+   * has such a one, all resources of its RRset stay as they are.
    *
-   * @param left those that no inline record asks for any more
+   * @param wanted gets their keys
    */
-  private Made asTheSetItWas(Made made, Map<List<String>, Queue<String>> left) {
-    if (!made.kind().equals(Translation.INLINE) || find(made) != null || made.namesASet()) {
-      return made;
+  private List<Made> withoutHeldSets(List<Made> all, Set<String> wanted) {
+    Set<String> mistyped =
+        all.stream()
+            .filter(made -> made.kind().equals(Translation.INLINE) && !made.namesASet())
+            .map(BindyBridge::sources)
+            .collect(Collectors.toSet());
+    if (mistyped.isEmpty()) {
+      return all;
     }
-    List<String> now = entry(sources(made), made.manifest().get("spec")::path);
-    return IntStream.of(1, 2)
-        .boxed()
-        .flatMap(same ->
-            left.entrySet().stream()
-                .filter(was -> was.getKey().getFirst().equals(now.getFirst()))
-                .filter(was -> was.getKey().get(same).equals(now.get(same))))
-        .map(Map.Entry::getValue)
-        .filter(names -> !names.isEmpty())
-        .findFirst()
-        .map(names -> made.called(names.remove()))
-        .orElse(made);
+    Set<List<String>> held = new HashSet<>(setsOfOtherNames(all).keySet());
+    held.removeIf(entry -> !mistyped.contains(entry.getFirst()));
+    oursIn(all.getFirst().namespace(), Translation.INLINE)
+        .filter(one -> held.contains(entry(one)))
+        .forEach(one -> wanted.add(key(one)));
+    return all.stream()
+        .filter(made -> !made.kind().equals(Translation.INLINE) || !held.contains(entry(made)))
+        .toList();
   }
 
   /** By {@link #entry}, those of inline records that an earlier release has named. */
@@ -421,10 +422,18 @@ public final class BindyBridge implements AutoCloseable {
         .filter(one -> !keys.contains(key(one)))
         .collect(
             Collectors.groupingBy(
-                one -> entry(annotation(one, OF).orElse(""), new Foreign(one)::field),
+                BindyBridge::entry,
                 Collectors.mapping(
                     one -> one.getMetadata().getName(),
                     Collectors.toCollection(PriorityQueue::new))));
+  }
+
+  private static List<String> entry(Made made) {
+    return entry(sources(made), made.manifest().get("spec")::path);
+  }
+
+  private static List<String> entry(GenericKubernetesResource ours) {
+    return entry(annotation(ours, OF).orElse(""), new Foreign(ours)::field);
   }
 
   private static List<String> entry(String zone, Function<String, JsonNode> spec) {

@@ -83,14 +83,13 @@ record Translation(List<Made> made, Map<String, String> cannot) {
 
     /** Whether an inline record has a type that can be declared, and a name in its zone. */
     boolean namesASet() {
-      JsonNode spec = manifest.get("spec");
+      String name = manifest.at("/spec/name").asText();
+      String type = manifest.at("/spec/type").asText();
       try {
         var _ =
             dev.zonekeeper.operator.content.Claim.key(
-                Name.fromString(Translator.zoneName(by.getFirst()), Name.root),
-                spec.path("name").asText(),
-                spec.path("type").asText());
-        return true;
+                Name.fromString(Translator.zoneName(by.getFirst()), Name.root), name, type);
+        return name.matches(ApiGroup.NAME_PATTERN) && type.matches(ApiGroup.TYPE_PATTERN);
       } catch (IllegalArgumentException | TextParseException _) {
         return false;
       }

@@ -22,8 +22,11 @@ public final class ApiGroup {
   /**
    * A name or a part of one: nothing that a zone file or a configuration takes for something else.
    */
-  static final String NAME_PATTERN =
+  public static final String NAME_PATTERN =
       "^(@|(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_./-]*[A-Za-z0-9_.])?|\\*)$";
+
+  /** The type of a record, such as SSHFP or TYPE65280. */
+  public static final String TYPE_PATTERN = "^[A-Z][A-Z0-9-]{0,19}$";
 
   /** The name of a zone, with or without a dot at its end. */
   static final String ZONE_PATTERN = "^[A-Za-z0-9_]([A-Za-z0-9_./-]*[A-Za-z0-9_])?[.]?$";

@@ -45,7 +45,7 @@ public final class DnsRecordSet extends DnsRecord<DnsRecordSet.Spec> {
           String zoneRef,
       @Min(0) @Max(ApiGroup.MAX_TTL) @JsonPropertyDescription(ApiGroup.RECORD_TTL) Integer ttl,
       @Required
-          @Pattern("^[A-Z][A-Z0-9-]{0,19}$")
+          @Pattern(ApiGroup.TYPE_PATTERN)
           @JsonPropertyDescription(
               "The type, such as SSHFP, TLSA, HTTPS, or TYPE65280 for one without a name.")
           String type,
