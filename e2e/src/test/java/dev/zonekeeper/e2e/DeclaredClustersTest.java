@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -221,6 +222,23 @@ class DeclaredClustersTest {
     operator.apply(file.replace("192.0.2.25", "192.0.2.26"), zone("filed", from + ", ttl: 60"));
     operator.awaitReason("DNSZone", "filed", "Served");
     member.awaitAnswer("mail.filed.example", "A", "192.0.2.25");
+  }
+
+  @Test
+  void sets_of_a_file_that_cannot_be_are_told_and_keep_no_other_out() {
+    String zone = "crowded";
+    String file =
+        IntStream.range(0, 45_000)
+            .mapToObj(i -> "pool A 10.0.%d.%d\n".formatted(i / 256, i % 256))
+            .collect(Collectors.joining("", "$TTL 60\nwww A 192.0.2.1\nwww CNAME pool\n", ""));
+    operator.apply(
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {zone: \"%s\"}\n"
+            .formatted(zone, file.replace("\n", "\\n")),
+        zone(zone, "importFrom: {configMap: {name: %s, key: zone}}".formatted(zone)));
+
+    operator.awaitEvent(zone, "NotAllImported", "pool.crowded.example. A");
+    operator.awaitEvent(zone, "NotAllImported", "www.crowded.example. CNAME");
+    member.awaitAnswer("www.crowded.example", "A", "192.0.2.1");
   }
 
   @Test

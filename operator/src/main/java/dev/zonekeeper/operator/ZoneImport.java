@@ -67,9 +67,10 @@ final class ZoneImport {
     } else {
       read(namespace, from.configMap(), name, records);
     }
-    Declared declared = Declared.of(name, claims(name, records));
+    List<Claim> claims = claims(name, records);
+    Declared declared = Declared.of(name, claims);
     Optional<SOARecord> head = head(records, to.soa(name));
-    Map<SetKey, Refusal> refused = new HashMap<>(declared.refused().size());
+    Map<SetKey, Refusal> refused = new HashMap<>();
     int before;
     do {
       // What is refused may be wanted when more is there: a mail server's address, for instance.
@@ -81,6 +82,10 @@ final class ZoneImport {
       refused.putAll(Delivery.send(to, name, left.changes(), head));
       head = Optional.empty();
     } while (!refused.isEmpty() && refused.size() < before);
+    for (Claim claim : claims) {
+      Optional.ofNullable(declared.refused().get(claim.by()))
+          .ifPresent(why -> refused.put(claim.key(), why));
+    }
     return refused;
   }
 
@@ -141,7 +146,10 @@ final class ZoneImport {
     return sets.entrySet().stream()
         .map(set ->
             new Claim(
-                "importFrom", set.getKey(), set.getValue().getFirst().getTTL(), set.getValue()))
+                "importFrom " + set.getKey(),
+                set.getKey(),
+                set.getValue().getFirst().getTTL(),
+                set.getValue()))
         .toList();
   }
 

@@ -167,6 +167,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
   @JsonIgnoreProperties("managedFields")
   private interface WithoutManagedFields {}
 
+  /** Not on virtual threads: nothing takes the processor from those, and some work is long. */
   private void configure(ConfigurationServiceOverrider sdk) {
     sdk.withKubernetesClient(client)
         .withCloseClientOnStop(false)
@@ -175,7 +176,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
         .withConcurrentReconciliationThreads(AT_A_TIME)
         .withExecutorService(
             Executors.newFixedThreadPool(
-                AT_A_TIME, Thread.ofVirtual().name("reconcile-", 0).factory()));
+                AT_A_TIME, Thread.ofPlatform().daemon().name("reconcile-", 0).factory()));
   }
 
   private <R extends HasMetadata> void register(Class<R> kind, Reconciler<R> reconciler) {

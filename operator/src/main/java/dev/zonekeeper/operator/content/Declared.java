@@ -26,10 +26,10 @@ public record Declared(
     Set<SetKey> inDoubt) {
 
   public Declared {
-    sets = Map.copyOf(sets);
-    by = Map.copyOf(by);
-    refused = Map.copyOf(refused);
-    inDoubt = Set.copyOf(inDoubt);
+    sets = Copies.of(sets);
+    by = Copies.of(by);
+    refused = Copies.of(refused);
+    inDoubt = Copies.of(inDoubt);
   }
 
   /** Puts them together; the first ones count most. */
@@ -57,6 +57,9 @@ public record Declared(
   }
 
   private static final class Builder {
+    /** No message has room for more. */
+    private static final int MOST_OF_A_SET = 5_000;
+
     private final Name zone;
     private final Map<SetKey, RecordSet> sets = new TreeMap<>();
     private final Map<SetKey, Set<String>> by = new HashMap<>();
@@ -78,7 +81,7 @@ public record Declared(
       SetKey key = claim.key();
       sets.merge(
           key,
-          new RecordSet(claim.ttl(), Set.copyOf(claim.records())),
+          new RecordSet(claim.ttl(), RecordSet.sorted(claim.records())),
           (there, more) -> there.and(more.records()));
       by.computeIfAbsent(key, _ -> new HashSet<>()).add(claim.by());
       types.computeIfAbsent(key.name(), _ -> new HashSet<>()).add(key.type());
@@ -104,6 +107,12 @@ public record Declared(
       RecordSet same = sets.get(key);
       if (key.isSingleton() && same != null && !same.records().containsAll(claim.records())) {
         return conflict(key, "a name has one such record");
+      }
+      int records = claim.records().size() + (same == null ? 0 : same.records().size());
+      if (records > MOST_OF_A_SET) {
+        return Optional.of(
+            new Refusal(
+                "Refused", "%d records of %s are too many for one update".formatted(records, key)));
       }
       return Optional.empty();
     }

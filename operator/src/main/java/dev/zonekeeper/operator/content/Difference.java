@@ -23,7 +23,7 @@ import org.xbill.DNS.Type;
 public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
   public Difference {
     changes = List.copyOf(changes);
-    inTheWay = Map.copyOf(inTheWay);
+    inTheWay = Copies.of(inTheWay);
   }
 
   /**
@@ -51,7 +51,7 @@ public record Difference(List<Change> changes, Map<SetKey, Refusal> inTheWay) {
     gone.removeAll(declared.sets().keySet());
     gone.removeAll(declared.inDoubt());
     gone.remove(new SetKey(zone, Type.NS)); // a zone without name servers is none
-    for (SetKey key : Set.copyOf(gone)) {
+    for (SetKey key : List.copyOf(gone)) {
       Optional<RecordSet> there = Optional.ofNullable(now.at(key));
       Optional<RecordSet> ofOthers = there.flatMap(set -> set.without(before::has));
       if (!ofOthers.equals(there)) {

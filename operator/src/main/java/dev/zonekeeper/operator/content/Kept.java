@@ -30,7 +30,7 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   private static final int DIGEST_LENGTH = 8;
 
   public Kept {
-    sets = Set.copyOf(sets);
+    sets = Copies.of(sets);
     digests = digests.map(Set::copyOf);
   }
 

@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
@@ -20,13 +22,13 @@ public final class ZoneCopy {
   private static final long OF_A_NAME = 64 << 10;
 
   private final Set<Name> names;
-  private final Map<Name, Map<Integer, RecordSet>> sets = new HashMap<>();
+  private final Map<Name, Map<Integer, SortedSet<Record>>> sets = new HashMap<>();
   private final Room room;
   private SOARecord soa;
 
   /** Of these names; the records are to come. */
   public ZoneCopy(Set<Name> names) {
-    this.names = Set.copyOf(names);
+    this.names = Copies.of(names);
     this.room = new Room(OF_A_ZONE + OF_A_NAME * names.size());
   }
 
@@ -37,10 +39,8 @@ public final class ZoneCopy {
     } else if (record.getDClass() == DClass.IN && names.contains(record.getName())) {
       room.take(record);
       sets.computeIfAbsent(record.getName(), _ -> new HashMap<>())
-          .merge(
-              record.getType(),
-              new RecordSet(record.getTTL(), Set.of(record)),
-              (there, more) -> there.and(more.records()));
+          .computeIfAbsent(record.getType(), _ -> new TreeSet<>())
+          .add(record);
     }
   }
 
@@ -60,7 +60,8 @@ public final class ZoneCopy {
   }
 
   RecordSet at(SetKey key) {
-    return sets.getOrDefault(key.name(), Map.of()).get(key.type());
+    SortedSet<Record> records = sets.getOrDefault(key.name(), Map.of()).get(key.type());
+    return records == null ? null : new RecordSet(records.first().getTTL(), records);
   }
 
   /** The types that a name has, but for those that come with signatures. */
