@@ -50,16 +50,34 @@ final class Delivery {
 
   private void send(List<Change> changes, Optional<SOARecord> soa) throws ServerFailure {
     for (Batch batch : Updates.of(zone, changes, soa)) {
-      try {
-        server.update(zone, batch.message());
-        isAnyTaken = true;
-      } catch (ServerFailure failure) {
-        if (failure.reason() != Reason.REFUSED) {
-          throw failure;
-        }
-        divide(batch.changes(), failure);
+      Optional<ServerFailure> failure = send(batch);
+      if (failure.isPresent() && failure.get().reason() == Reason.FAILED) {
+        // The lead may have changed just then.
+        server.update(zone, Updates.ofNothing(zone)); // fails while it takes none
+        failure = names(batch.changes()).size() > 1 ? failure : send(batch);
+      }
+      if (failure.isPresent()) {
+        divide(batch.changes(), failure.get());
       }
     }
+  }
+
+  /** Returns why it was not taken, if that may be for what it is. */
+  private Optional<ServerFailure> send(Batch batch) throws ServerFailure {
+    try {
+      server.update(zone, batch.message());
+      isAnyTaken = true;
+      return Optional.empty();
+    } catch (ServerFailure failure) {
+      if (failure.reason() != Reason.REFUSED && failure.reason() != Reason.FAILED) {
+        throw failure;
+      }
+      return Optional.of(failure);
+    }
+  }
+
+  private static List<Name> names(List<Change> changes) {
+    return changes.stream().map(change -> change.key().name()).distinct().toList();
   }
 
   private void divide(List<Change> changes, ServerFailure failure) throws ServerFailure {
@@ -72,7 +90,7 @@ final class Delivery {
       server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here
       isAnyTaken = true;
     }
-    List<Name> names = changes.stream().map(change -> change.key().name()).distinct().toList();
+    List<Name> names = names(changes);
     if (names.size() > 1) {
       List<Name> half = names.subList(0, names.size() / 2);
       send(changes.stream().filter(change -> half.contains(change.key().name())).toList());

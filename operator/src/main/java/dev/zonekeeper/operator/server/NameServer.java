@@ -135,7 +135,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
     Message answer = ask(update, zone);
     if (answer.getRcode() != Rcode.NOERROR) {
       throw new ServerFailure(
-          Reason.REFUSED,
+          answer.getRcode() == Rcode.SERVFAIL ? Reason.FAILED : Reason.REFUSED,
           "%s answers %s to an update of zone %s by %s"
               .formatted(
                   Addresses.format(at),

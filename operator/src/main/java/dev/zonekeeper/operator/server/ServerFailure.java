@@ -15,7 +15,9 @@ public final class ServerFailure extends IOException {
     /** It does not take the key. */
     KEY_REFUSED("KeyRefused"),
     /** It does not want to, or cannot now. */
-    REFUSED("UpdateRefused");
+    REFUSED("UpdateRefused"),
+    /** SERVFAIL to an update: for what it is, or for the moment at which it came. */
+    FAILED("UpdateRefused");
 
     private final String word;
 
