@@ -64,6 +64,7 @@ final class Clusters {
   private final LeftOver leftOver;
   private final Deletions deletions;
   private final KeySecrets keys;
+  private final Runnable beforeUpdate;
   private final boolean isAllSeen;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
 
@@ -98,7 +99,9 @@ final class Clusters {
       Followers followers,
       LeftOver leftOver,
       Deletions deletions,
+      Tenure tenure,
       boolean isAllSeen) {
+    this.beforeUpdate = tenure::check;
     this.followers = followers;
     this.leftOver = leftOver;
     this.deletions = deletions;
@@ -252,7 +255,7 @@ final class Clusters {
       throw new NotReady("DuplicateZone", "another resource was faster", SOON);
     }
     return new Target(
-        new NameServer(updates(place), Optional.of(cluster.key())),
+        new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate),
         place,
         Optional.empty(),
         owner != Owner.CLUSTER,
@@ -347,7 +350,8 @@ final class Clusters {
       ClusterWishes cluster = wishes(place);
       Owner owner = cluster.owner(name, id(zone));
       if (owner == Owner.CLUSTER) {
-        return Optional.of(new NameServer(updates(place), Optional.of(cluster.key())));
+        return Optional.of(
+            new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate));
       }
       Map<Name, String> ids = new HashMap<>();
       if (owner == Owner.THIS) {
@@ -564,7 +568,7 @@ final class Clusters {
   NameServer outside(String namespace, String address, DnsZoneSpec.Key keySecret) throws NotReady {
     Optional<TsigKey> key =
         keySecret == null ? Optional.empty() : Optional.of(keys.of(namespace, keySecret));
-    return new NameServer(resolved(address), key);
+    return new NameServer(resolved(address), key, beforeUpdate);
   }
 
   /** An address or a name, with or without a port. */

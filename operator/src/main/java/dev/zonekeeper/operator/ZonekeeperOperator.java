@@ -58,6 +58,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
 
   private final OperatorSettings settings;
   private final Resources resources = new Resources();
+  private final Tenure tenure = new Tenure(System::nanoTime, this::stopAtOnce);
   private final SerialWatch serials;
   private final KubernetesClient client;
   private final LeftOut leftOut;
@@ -71,7 +72,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
 
   /** Registers all controllers; {@link #start} has them begin. */
   public ZonekeeperOperator(OperatorSettings wished, Config config, InstantSource clock) {
-    this.client = client(config);
+    this.client = client(config, tenure);
     this.leftOut = new LeftOut(wished.watched(), client);
     this.settings = wished.without(leftOut.namespaces());
     this.api = Api.of(config, REQUEST);
@@ -89,6 +90,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             followers,
             new LeftOver(events, clock),
             new Deletions(clock),
+            tenure,
             settings.watched().isEmpty());
 
     Statuses statuses = new Statuses(events);
@@ -140,7 +142,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
    * Resources of another version of this program may have fields that this one does not know. And
    * no value may keep a resource from being read, or none of its kind is.
    */
-  private static KubernetesClient client(Config config) {
+  private static KubernetesClient client(Config config, Tenure tenure) {
     JsonFactory unbounded = // the API server has its own bounds, and wider ones
         JsonFactory.builder()
             .streamReadConstraints(
@@ -159,6 +161,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
     return new KubernetesClientBuilder()
         .withConfig(new ConfigBuilder(config).withHttp2Disable(true).build())
         .withHttpClientFactory(new JdkHttpClientFactory())
+        .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("tenure", tenure))
         .withKubernetesSerialization(new KubernetesSerialization(json, true))
         .build();
   }
@@ -225,7 +228,8 @@ public final class ZonekeeperOperator implements AutoCloseable {
         new LeaderElectorBuilder(client, electionThreads)
             .withConfig(
                 new LeaderElectionConfig(
-                    new LeaseLock(election.namespace(), election.lease(), settings.instance()),
+                    tenure.of(
+                        new LeaseLock(election.namespace(), election.lease(), settings.instance())),
                     election.duration(),
                     election.renewDeadline(),
                     election.retryPeriod(),

@@ -29,8 +29,9 @@ import org.xbill.DNS.Type;
  * A server that gives zones out and takes updates of them.
  *
  * @param key for both; empty: it is asked without one
+ * @param beforeUpdate does not return if no update may be sent any more
  */
-public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
+public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable beforeUpdate) {
   /** In octets; a signature needs room, too. */
   private static final int LARGEST_UPDATE = 65_000;
 
@@ -44,6 +45,11 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
   private static final Duration QUICK_ANSWER = Duration.ofSeconds(3);
+
+  /** One whose updates change nothing, or may come at any time. */
+  public NameServer(InetSocketAddress at, Optional<TsigKey> key) {
+    this(at, key, () -> {});
+  }
 
   /**
    * The zone's SOA record.
@@ -153,6 +159,9 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key) {
     resolver.setTCP(isUpdate || question.getQuestion().getType() == Type.IXFR);
     TSIG signer = key.map(TsigKey::tsig).orElse(null);
     resolver.setTSIGKey(signer);
+    if (isUpdate) {
+      beforeUpdate.run();
+    }
     Message answer;
     try {
       answer = resolver.send(question);
