@@ -39,7 +39,13 @@ class DeclaredRecordsTest {
   @BeforeAll
   void aZoneElsewhere(@TempDir Path folder) throws Exception {
     server =
-        new BareServer(folder, ZONE, "2.0.192.in-addr.arpa", "still.example", "headed.example");
+        new BareServer(
+            folder,
+            ZONE,
+            "2.0.192.in-addr.arpa",
+            "still.example",
+            "headed.example",
+            "chosen.example");
     operator = OperatorOnApi.in(api, "records");
     operator.serverElsewhere(server);
     operator.apply(
@@ -139,6 +145,22 @@ class DeclaredRecordsTest {
 
     operator.awaitReason("ARecord", "strange", "Published");
     assertThat(server.ask("strange.example.com", "GPOS")).hasSize(1);
+  }
+
+  @Test
+  void a_typo_in_a_selector_takes_no_record_away() {
+    String zone =
+        "zoneName: chosen.example, clusterRef: elsewhere, recordsFrom: [{selector: {matchExpressions: [{key: zone, operator: %s, values: [chosen]}]}}]";
+    operator.apply(
+        OperatorOnApi.manifest("DNSZone", "chosen", zone.formatted("In")),
+        record("ARecord", "chosen, labels: {zone: chosen}", "name: www, ipv4Addresses: [192.0.2.1]")
+            .replace("zoneRef: example, ", ""));
+    operator.awaitReason("ARecord", "chosen", "Published");
+
+    operator.apply(OperatorOnApi.manifest("DNSZone", "chosen", zone.formatted("in")));
+
+    operator.awaitReason("DNSZone", "chosen", "Invalid");
+    assertThat(server.ask("www.chosen.example", "A")).containsExactly("192.0.2.1");
   }
 
   /** Without a zone, its status is written at once: just when the next edit comes. */

@@ -9,6 +9,7 @@ import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.DnsZoneSpec.NameServer;
 import dev.zonekeeper.operator.resource.Kinds;
 import dev.zonekeeper.operator.resource.RecordSpec;
+import dev.zonekeeper.operator.resource.Selectors;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,8 +77,15 @@ record ZoneClaims(
     return REVERSE.stream().anyMatch(zone::subdomain);
   }
 
-  /** Collects them. */
+  /**
+   * Collects them.
+   *
+   * @throws IllegalArgumentException it is not known which records are the zone's
+   */
   static ZoneClaims of(DnsZone zone, Name name, Resources resources) {
+    if (zone.getSpec().recordsFrom() != null) {
+      zone.getSpec().recordsFrom().forEach(one -> Selectors.check("recordsFrom", one.selector()));
+    }
     String namespace = zone.getMetadata().getNamespace();
     List<DnsRecord<?>> records = new ArrayList<>();
     for (Class<? extends DnsRecord<?>> kind : Kinds.RECORDS) {

@@ -7,7 +7,30 @@ import java.util.Map;
 
 /** Label selectors, as Kubernetes understands them. */
 public final class Selectors {
+  private static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
+
   private Selectors() {}
+
+  /**
+   * Passes if it can be understood; one that cannot matches nothing.
+   *
+   * @param field where it stands, for the message
+   * @throws IllegalArgumentException a requirement lacks its key, or has no known operator
+   */
+  public static void check(String field, LabelSelector selector) {
+    if (selector == null || selector.getMatchExpressions() == null) {
+      return;
+    }
+    for (LabelSelectorRequirement one : selector.getMatchExpressions()) {
+      if (one == null
+          || one.getKey() == null
+          || !OPERATORS.contains(String.valueOf(one.getOperator()))) {
+        throw new IllegalArgumentException(
+            "%s: each of matchExpressions needs a key, and one of the operators %s"
+                .formatted(field, String.join(", ", OPERATORS)));
+      }
+    }
+  }
 
   /** Whether all requirements hold; an empty selector is for everything, and none for nothing. */
   public static boolean matches(LabelSelector selector, Map<String, String> labels) {
