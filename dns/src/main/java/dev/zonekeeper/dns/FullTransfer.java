@@ -1,14 +1,9 @@
 package dev.zonekeeper.dns;
 
-import dev.zonekeeper.dns.net.TcpFrames;
-import java.io.EOFException;
-import java.io.FilterInputStream;
+import dev.zonekeeper.dns.net.OwnConnection;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.channels.SocketChannel;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,44 +49,18 @@ public record FullTransfer(
     byte[] query = key.map(one -> one.sign(unsigned)).orElse(unsigned);
     Answer answer = new Answer(zone, key.map(one -> new Seals(one, query)), each);
     long end = System.nanoTime() + limit.toNanos();
-    try (SocketChannel channel = SocketChannel.open()) { // so that an interrupt ends it
-      Socket socket = channel.socket();
-      socket.connect(server, (int) silence.toMillis());
-      TcpFrames.write(socket.getOutputStream(), query);
+    try (OwnConnection connection = new OwnConnection(server, silence)) {
+      connection.send(query);
       while (!answer.isComplete) {
         if (System.nanoTime() - end > 0) {
           throw new IOException("a transfer takes more than %d s".formatted(limit.toSeconds()));
         }
-        answer.take(
-            TcpFrames.read(within(silence, socket))
-                .orElseThrow(() -> new EOFException("it has ended the transfer early")));
+        answer.take(connection.receive());
       }
     } catch (SocketTimeoutException late) {
       throw new IOException(
           "nothing of a transfer has come for %d s".formatted(silence.toSeconds()), late);
     }
-  }
-
-  /** The time is for all that is read, however little comes at once. */
-  private static InputStream within(Duration time, Socket socket) throws IOException {
-    long end = System.nanoTime() + time.toNanos();
-    return new FilterInputStream(socket.getInputStream()) {
-      @Override
-      public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-      }
-
-      @Override
-      public int read(byte[] into, int at, int most) throws IOException {
-        long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-        if (left <= 0) {
-          throw new SocketTimeoutException();
-        }
-        socket.setSoTimeout((int) left);
-        return in.read(into, at, most);
-      }
-    };
   }
 
   private static final class Answer {

@@ -84,7 +84,7 @@ class FullTransferTest {
   @Test
   void one_that_ends_early_is_no_zone() {
     assertThatThrownBy(() -> transfer(List.of(SOA, A), 1, _ -> {}))
-        .hasMessage("it has ended the transfer early");
+        .hasMessage("it has ended the connection early");
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.zonekeeper.operator.content.SetKey;
 import dev.zonekeeper.operator.server.NameServer;
 import dev.zonekeeper.operator.server.ServerFailure;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -62,14 +63,18 @@ class DeliveryTest {
     }
   }
 
-  /** dnsjava asks again on a connection that is open. */
+  /** It says nothing more on a connection, and keeps it open: as a server that hangs. */
   private static void answer(ServerSocket socket, int[] rcodes) {
-    try (Socket client = socket.accept()) {
+    try {
       for (int rcode : rcodes) {
+        Socket client = socket.accept();
         Message update = new Message(TcpFrames.read(client.getInputStream()).orElseThrow());
         update.getHeader().setFlag(Flags.QR);
         update.getHeader().setRcode(rcode);
         TcpFrames.write(client.getOutputStream(), update.toWire());
+        try (client) {
+          client.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
       }
     } catch (IOException _) {
       // the test is over

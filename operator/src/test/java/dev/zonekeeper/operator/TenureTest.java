@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.operator.content.Updates;
@@ -8,8 +9,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.Lock;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -58,14 +62,19 @@ class TenureTest {
   }
 
   @Test
-  void no_update_is_sent_after_that() {
-    var nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-    NameServer server = new NameServer(nobody, Optional.empty(), tenure::check);
-    renew();
+  void no_update_is_sent_after_that() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var at = new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
+      NameServer server = new NameServer(at, Optional.empty(), tenure::check);
+      renew();
 
-    now = Duration.ofMinutes(1);
+      now = Duration.ofMinutes(1);
 
-    assertThatThrownBy(() -> server.update(Name.root, Updates.ofNothing(Name.root)))
-        .hasMessage("over");
+      assertThatThrownBy(() -> server.update(Name.root, Updates.ofNothing(Name.root)))
+          .hasMessage("over");
+      try (Socket connection = socket.accept()) {
+        assertThat(connection.getInputStream()).isEmpty();
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.zonekeeper.operator.server;
 import dev.zonekeeper.dns.FullTransfer;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
+import dev.zonekeeper.dns.net.OwnConnection;
 import dev.zonekeeper.operator.content.ZoneCopy;
 import dev.zonekeeper.operator.server.ServerFailure.Reason;
 import java.io.IOException;
@@ -153,18 +154,13 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
   }
 
   private Message ask(Message question, Name zone) throws ServerFailure {
-    SimpleResolver resolver = new SimpleResolver(at);
-    boolean isUpdate = question.getHeader().getOpcode() == Opcode.UPDATE;
-    resolver.setTimeout(isUpdate ? ANSWER : QUICK_ANSWER);
-    resolver.setTCP(isUpdate || question.getQuestion().getType() == Type.IXFR);
     TSIG signer = key.map(TsigKey::tsig).orElse(null);
-    resolver.setTSIGKey(signer);
-    if (isUpdate) {
-      beforeUpdate.run();
-    }
     Message answer;
     try {
-      answer = resolver.send(question);
+      boolean isSmall =
+          question.getHeader().getOpcode() == Opcode.QUERY
+              && question.getQuestion().getType() == Type.SOA;
+      answer = isSmall ? byUdp(question, signer) : byTcp(question, signer);
     } catch (IOException silent) {
       throw unreachable(silent);
     }
@@ -179,6 +175,36 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
       throw keyRefused("its answer is not signed as it must be", null);
     }
     return answer;
+  }
+
+  private Message byUdp(Message question, TSIG signer) throws IOException {
+    SimpleResolver resolver = new SimpleResolver(at);
+    resolver.setTimeout(QUICK_ANSWER);
+    resolver.setTSIGKey(signer);
+    return resolver.send(question);
+  }
+
+  /** Not by dnsjava's resolver: that keeps one connection to an address, also if it hangs. */
+  private Message byTcp(Message unsigned, TSIG signer) throws IOException {
+    boolean isUpdate = unsigned.getHeader().getOpcode() == Opcode.UPDATE;
+    Message question = unsigned.clone();
+    if (signer != null) {
+      signer.apply(question, null);
+    }
+    byte[] request = question.toWire();
+    try (OwnConnection connection = new OwnConnection(at, isUpdate ? ANSWER : QUICK_ANSWER)) {
+      if (isUpdate) {
+        beforeUpdate.run();
+      }
+      connection.send(request);
+      byte[] octets = connection.receive();
+      Message answer = new Message(octets);
+      if (signer != null) {
+        int _ =
+            signer.verify(answer, octets, question.getTSIG()); // the answer keeps what came of it
+      }
+      return answer;
+    }
   }
 
   private String keyInWords() {
