@@ -57,7 +57,7 @@ final class CatalogWriter {
     sayWhoHolds();
     if (!isHeld(ZoneSpec.CATALOG, System.nanoTime() + AS_A_RULE.toNanos())) {
       sayWhatGoes();
-      desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+      desk.awaitHeld(ZoneSpec.CATALOG, term, HELD);
     }
     List<Record> records = zones.records();
     Catalog now = Catalog.read(records);
@@ -104,7 +104,7 @@ final class CatalogWriter {
         }
         // Many zones keep members busy for seconds at a time. If they were taken back for
         // that, and begun again, it would never end.
-        desk.awaitHeld(ZoneSpec.CATALOG, HELD);
+        desk.awaitHeld(ZoneSpec.CATALOG, term, HELD);
       }
     }
   }
@@ -115,11 +115,20 @@ final class CatalogWriter {
     return leader.serve(next);
   }
 
-  boolean isHeld(Name name, long deadline) throws InterruptedException {
+  /** No longer than the epoch lasts: in the next, nobody may come in before a round has begun. */
+  void awaitHeld(Name name, long deadline) throws NotCommittedException, InterruptedException {
+    desk.awaitHeld(name, term, Duration.ofNanos(deadline - System.nanoTime()));
+  }
+
+  /**
+   * @throws NotCommittedException the epoch is over
+   */
+  boolean isHeld(Name name, long deadline) throws NotCommittedException, InterruptedException {
     try {
-      desk.awaitHeld(name, Duration.ofNanos(deadline - System.nanoTime()));
+      awaitHeld(name, deadline);
       return true;
     } catch (NotCommittedException e) {
+      failIfOver();
       return false;
     }
   }

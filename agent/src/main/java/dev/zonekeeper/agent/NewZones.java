@@ -283,7 +283,7 @@ final class NewZones {
     long secondDeadline = deadline + CatalogWriter.HELD.toNanos();
     for (Name name : names) {
       try {
-        desk.awaitHeld(name, Duration.ofNanos(deadline - System.nanoTime()));
+        catalog.awaitHeld(name, deadline);
       } catch (NotCommittedException e) {
         findOutWhoIsGone();
         if (!catalog.isHeld(name, secondDeadline)) {

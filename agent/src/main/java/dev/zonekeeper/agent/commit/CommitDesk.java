@@ -235,8 +235,16 @@ public final class CommitDesk implements Commits {
         committer.goesBy().ifPresent(_ -> unseen.add(zone.zone()));
       }
     }
-    gone.forEach(zone -> zones.remove(zone).close("zone " + zone + " was removed"));
+    gone.forEach(zone -> end(zones.remove(zone), "was removed"));
     hidden = Set.copyOf(unseen);
+  }
+
+  /** Nobody lags for a zone that is no more; who does for another is told of again. */
+  private void end(ZoneCommitter zone, String why) {
+    zone.close("zone " + zone.zone() + " " + why);
+    if (epoch.isPresent()) {
+      respond.addAll(zone.saidToLag());
+    }
   }
 
   private static Set<Name> union(Set<Name> some, Set<Name> others) {
@@ -351,7 +359,7 @@ public final class CommitDesk implements Commits {
     committer.making(isBeingMade);
     ZoneCommitter before = zones.put(zone.zone(), committer);
     if (before != null) {
-      before.close("zone " + zone.zone() + " is another one now");
+      end(before, "is another one now");
     }
     if (epoch.isPresent()) {
       committer.open(epoch.get(), waitsFor, required);
@@ -370,15 +378,15 @@ public final class CommitDesk implements Commits {
    * Blocks until all in-sync members hold what named has of the zone, whether or not clients see
    * it.
    *
-   * @throws NotCommittedException they did not within the time, or this member leads no more
+   * @throws NotCommittedException they did not within the time, or that epoch is over
    */
-  public void awaitHeld(Name zone, Duration atMost)
+  public void awaitHeld(Name zone, long thatEpoch, Duration atMost)
       throws NotCommittedException, InterruptedException {
     ZoneCommitter committer = zones.get(zone);
     if (committer == null) {
       throw new NotCommittedException("zone " + zone + " was removed");
     }
-    committer.awaitHeld(System.nanoTime() + atMost.toNanos());
+    committer.awaitHeld(thatEpoch, System.nanoTime() + atMost.toNanos());
   }
 
   /**

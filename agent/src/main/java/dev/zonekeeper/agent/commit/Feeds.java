@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The feeds of one zone, one per member. All is guarded by the zone's lock. */
 final class Feeds {
@@ -60,6 +61,14 @@ final class Feeds {
   boolean lags(MemberId member) {
     return byTarget.values().stream()
         .anyMatch(feed -> feed.isLagging() && feed.target().id().equals(member));
+  }
+
+  /** Those of whom the election has heard from here that they lag, and nothing since. */
+  Set<MemberId> saidToLag() {
+    return byTarget.values().stream()
+        .filter(MemberFeed::isSaidToLag)
+        .map(feed -> feed.target().id())
+        .collect(Collectors.toSet());
   }
 
   /** Whether a member that commits wait for does not confirm. */

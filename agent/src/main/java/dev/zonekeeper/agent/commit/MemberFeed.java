@@ -111,6 +111,10 @@ final class MemberFeed {
     return lagging;
   }
 
+  boolean isSaidToLag() {
+    return isSaidToLag;
+  }
+
   /** A new term: what a serial means has to be learnt anew. */
   void forget() {
     holds = Optional.empty();
@@ -327,10 +331,13 @@ final class MemberFeed {
             unconfirmedSince.isPresent()
                 && System.nanoTime() - unconfirmedSince.get()
                     >= desk.settings().syncTimeout().toNanos();
-        if ((late || refusals >= REFUSALS)
+        if (zone.goesBy().isPresent()) {
+          // It may have dropped the zone before that was known here, and never confirms it again.
+          nowResponding = Optional.of(target.id()).filter(_ -> isSaidToLag);
+          isSaidToLag = false;
+        } else if ((late || refusals >= REFUSALS)
             && zone.isNeeded(target.id())
-            && !zone.isBeingMade()
-            && zone.goesBy().isEmpty()) {
+            && !zone.isBeingMade()) {
           lagging = true;
           isSaidToLag = true;
           nowLagging = Optional.of(target.id());

@@ -161,6 +161,11 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     });
   }
 
+  /** Those of whom it has told that they lag, and not that they respond. */
+  Set<MemberId> saidToLag() {
+    return term.read(feeds::saidToLag);
+  }
+
   Intake intake() {
     return intake;
   }
@@ -204,13 +209,16 @@ final class ZoneCommitter implements ZoneReader.Readers, Intake.Head {
     return line.commit().head().filter(head -> head.isAtLeast(serial)).isPresent();
   }
 
-  /** Blocks until the zone is of this epoch, and all that named has of it is committed. */
-  void awaitHeld(long deadline) throws NotCommittedException, InterruptedException {
+  /** Blocks until the zone is of that epoch, and all that named has of it is committed. */
+  void awaitHeld(long epoch, long deadline) throws NotCommittedException, InterruptedException {
     while (true) {
       raise(deadline);
       lock.lock();
       try {
         term.failIfOver();
+        if (line.epoch() != epoch) {
+          throw new NotCommittedException("another epoch has begun");
+        }
         if (reader.isRaised() && isSettled()) {
           return;
         }

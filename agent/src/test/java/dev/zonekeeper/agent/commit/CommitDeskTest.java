@@ -38,6 +38,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
@@ -319,6 +321,42 @@ final class CommitDeskTest {
     desk.failUnlessServed(ZONE);
   }
 
+  /** It has dropped the zone. Were it taken to lag for ever, no other could be taken out. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void who_has_lagged_for_a_zone_responds_when_that_goes(boolean isGoneAtOnce) {
+    member = refusing();
+    lead();
+    await().until(() -> !lagging.isEmpty());
+
+    if (isGoneAtOnce) {
+      desk.zones(List.of(), Set.of(), Set.of());
+      look();
+    } else {
+      desk.goBy(ZoneSerial.firstOf(EPOCH), Set.of(ZONE), EPOCH);
+    }
+
+    await().untilAsserted(() -> assertThat(responding).containsExactly(OTHER));
+  }
+
+  @Test
+  void who_waits_for_a_zone_to_be_held_does_not_beyond_the_epoch() {
+    member = refusing();
+    lead();
+    var wait =
+        new FutureTask<>(() -> {
+          desk.awaitHeld(ZONE, EPOCH, SYNC_TIMEOUT);
+          return null;
+        });
+    Thread.startVirtualThread(wait);
+    await().until(() -> !lagging.isEmpty());
+
+    desk.open(EPOCH + 3);
+
+    await().until(wait::isDone);
+    assertThat(wait.exceptionNow()).hasMessage("another epoch has begun");
+  }
+
   @Test
   void a_zone_whose_removal_another_leader_has_taken_back_is_served_again() throws Exception {
     member = CommitDeskTest::confirmed;
@@ -583,7 +621,7 @@ final class CommitDeskTest {
     desk.zones(List.of(spec(ZoneSpec.CATALOG, 0)), Set.of(), Set.of());
     desk.waitFor(Set.of(OTHER), 2);
     desk.open(EPOCH);
-    desk.awaitHeld(ZoneSpec.CATALOG, SYNC_TIMEOUT);
+    desk.awaitHeld(ZoneSpec.CATALOG, EPOCH, SYNC_TIMEOUT);
     var answers = new CompletableFuture<Void>();
     zone.onRead = _ -> answers.join();
 
@@ -591,7 +629,7 @@ final class CommitDeskTest {
     Thread client = Thread.startVirtualThread(settling);
     await().until(() -> client.getState() == Thread.State.TIMED_WAITING);
 
-    desk.awaitHeld(ZoneSpec.CATALOG, Duration.ZERO);
+    desk.awaitHeld(ZoneSpec.CATALOG, EPOCH, Duration.ZERO);
     answers.complete(null);
     settling.get();
   }
@@ -657,7 +695,7 @@ final class CommitDeskTest {
     await().until(() -> desk.committed().containsKey(ZONE));
     desk.applying(ZONE, Set.of(WWW)).close();
 
-    desk.awaitHeld(ZONE, Duration.ofHours(1));
+    desk.awaitHeld(ZONE, EPOCH, Duration.ofHours(1));
   }
 
   @Test
