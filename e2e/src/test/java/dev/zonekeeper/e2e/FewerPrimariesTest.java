@@ -220,6 +220,18 @@ class FewerPrimariesTest {
     assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
   }
 
+  /** As after a typo in the image: waiting only makes the outage longer. */
+  @Test
+  void the_change_of_a_single_primary_that_is_down_does_not_wait_for_it() {
+    primaries("single", 1, "primary: {replicas: 1}");
+    podsUpToDate(1, "0");
+    JsonNode before = primaries().at("/spec/template");
+
+    declare("primary: {replicas: 1}, pods: {heapMiB: 100}");
+
+    await().atMost(SOON).until(() -> !primaries().at("/spec/template").equals(before));
+  }
+
   @Test
   void nor_are_more_copies_asked_for_than_there_are() {
     threePrimaries("greedy", "");
@@ -295,6 +307,10 @@ class FewerPrimariesTest {
   }
 
   private void podsUpToDate(int count) {
+    podsUpToDate(count, primaries().at("/spec/replicas").asText());
+  }
+
+  private void podsUpToDate(int count, String ready) {
     var _ =
         operator
             .client()
@@ -306,13 +322,14 @@ class FewerPrimariesTest {
             .patch(
                 MERGE,
                 """
-                {"status": {"observedGeneration": %1$s, "replicas": %2$s, "readyReplicas": %2$s, "updatedReplicas": %3$d,
+                {"status": {"observedGeneration": %1$s, "replicas": %2$s, "readyReplicas": %4$s, "updatedReplicas": %3$d,
                   "currentRevision": "new", "updateRevision": "new"}}
                 """
                     .formatted(
                         primaries().at("/metadata/generation"),
                         primaries().at("/spec/replicas"),
-                        count));
+                        count,
+                        ready));
   }
 
   private void readyPod(String name) {

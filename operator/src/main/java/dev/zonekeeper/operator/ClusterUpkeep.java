@@ -338,7 +338,11 @@ final class ClusterUpkeep {
       return refused(
           "primary.replicas: with emptyDir all data is in the pod of the only primary, and that would be replaced; make it 2 or more");
     }
-    if (lease.isEmpty() || ClusterView.isChanging(primaries)) {
+    boolean isAloneAndDown =
+        primaries.getSpec().getReplicas() == 1
+            && plan.replicas(Kind.PRIMARY) == 1
+            && ClusterView.ready(primaries) == 0;
+    if (lease.isEmpty() || ClusterView.isChanging(primaries) || isAloneAndDown) {
       return Optional.empty();
     }
     int all = Math.min(primaries.getSpec().getReplicas(), plan.replicas(Kind.PRIMARY));
