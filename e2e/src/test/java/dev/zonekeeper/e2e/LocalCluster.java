@@ -246,7 +246,13 @@ final class LocalCluster implements AutoCloseable {
     }
   }
 
+  /** A signal takes a moment to end an agent, and until then it is not started again. */
   void start(String member) {
+    MemberProcess process = new MemberProcess(new ClusterFolder(dir).member(member));
+    await("the end of " + member)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(POLL)
+        .until(() -> process.agent().isEmpty());
     zonekeeper("local start", member).expect(0);
   }
 
