@@ -315,11 +315,19 @@ spec:
                                 type: string
                               operator:
                                 type: string
+                                enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
                               values:
                                 items:
                                   type: string
                                 type: array
                             type: object
+                            required:
+                            - key
+                            - operator
                           type: array
                         matchLabels:
                           additionalProperties:

@@ -157,9 +157,10 @@ class DeclaredRecordsTest {
             .replace("zoneRef: example, ", ""));
     operator.awaitReason("ARecord", "chosen", "Published");
 
-    operator.apply(OperatorOnApi.manifest("DNSZone", "chosen", zone.formatted("in")));
+    String refusal =
+        operator.refusal(OperatorOnApi.manifest("DNSZone", "chosen", zone.formatted("in")));
 
-    operator.awaitReason("DNSZone", "chosen", "Invalid");
+    assertThat(refusal).contains("Unsupported value: \"in\"");
     assertThat(server.ask("www.chosen.example", "A")).containsExactly("192.0.2.1");
   }
 

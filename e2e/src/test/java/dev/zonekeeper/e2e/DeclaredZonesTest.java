@@ -262,6 +262,8 @@ class DeclaredZonesTest {
           DNSZone        | zoneName: 'a"; };', clusterRef: a                        | spec.zoneName
           DNSZone        | zoneName: example.com                                    | expected either clusterRef
           DNSZone        | zoneName: a.example, clusterRef: 'a/b'                   | spec.clusterRef
+          DNSZone        | zoneName: a.example, clusterRef: a, bind9InstancesFrom: [{selector: {matchExpressions: [{operator: Exists}]}}] | .key: Required
+          Bind9Instance  | clusterRef: a, zonesFrom: [{selector: {matchExpressions: [{key: a, operator: exists}]}}] | .operator: Unsupported
           UpdateKey      | grants: [{zoneRef: a, types: ['ANY; };']}]               | types
           UpdateKey      | grants: [{zoneRef: a, names: ['x. ANY; grant y']}]       | names
           Bind9Cluster   | timing: {heartbeatMillis: 50}                            | heartbeatMillis

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Label selectors, as Kubernetes understands them. */
 public final class Selectors {
-  private static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
+  static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
 
   private Selectors() {}
 

@@ -54,6 +54,7 @@ final class Definitions {
           status.put("x-kubernetes-preserve-unknown-fields", true);
         }
         describe(schema);
+        schema.findValues("selector").forEach(Definitions::refuseTypos);
         definitions.put(HasMetadata.getPlural(kind), definition);
       }
     } finally {
@@ -85,6 +86,14 @@ final class Definitions {
         .put("type", "date")
         .put("jsonPath", ".metadata.creationTimestamp");
     return columns;
+  }
+
+  /** Kubernetes' type of a label selector takes any word for an operator. */
+  private static void refuseTypos(JsonNode selector) {
+    if (selector.at("/properties/matchExpressions/items") instanceof ObjectNode requirement) {
+      requirement.putArray("required").add("key").add("operator");
+      Selectors.OPERATORS.forEach(requirement.withArray("/properties/operator/enum")::add);
+    }
   }
 
   /** Whole numbers as such, and those of 64 bits as what they are. */
