@@ -106,6 +106,9 @@ final class NamedKeeper implements StandbyNames.Keeper {
   /** This member is to follow: it waits for no zone any more that a primary would need. */
   private volatile boolean followsSoon;
 
+  /** This member has the lease: all wait for its named, also while that is still a secondary. */
+  private volatile boolean leads;
+
   NamedKeeper(
       NameServer server,
       ZoneFiles files,
@@ -154,7 +157,7 @@ final class NamedKeeper implements StandbyNames.Keeper {
             System::nanoTime);
     while (!Thread.interrupted()) {
       Thread.sleep(PROBE_EVERY);
-      if (!server.isRunning() || server.isStarting() || stopping) {
+      if (isDown() || stopping) {
         continue;
       }
       clock.look(System.currentTimeMillis(), System.nanoTime());
@@ -217,6 +220,11 @@ final class NamedKeeper implements StandbyNames.Keeper {
     return healthy;
   }
 
+  /** Whether named has ended, and no other has taken its place yet. */
+  boolean isDown() {
+    return !server.isRunning() || server.isStarting();
+  }
+
   /** What named is to serve now. */
   ZonePlan plan() {
     return plan;
@@ -232,8 +240,14 @@ final class NamedKeeper implements StandbyNames.Keeper {
     return answered;
   }
 
+  /** This member has taken the lease; {@link #become} follows. */
+  void leadSoon() {
+    leads = true;
+  }
+
   /** Ends the wait for zones that a primary would need; {@link #become} follows. */
   void followSoon() {
+    leads = false;
     followsSoon = true;
   }
 
@@ -481,7 +495,7 @@ final class NamedKeeper implements StandbyNames.Keeper {
   }
 
   private boolean isSilentAfterItsGrace() throws InterruptedException {
-    Thread.sleep(role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
+    Thread.sleep(leads || role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
     return !server.isStarting()
         && probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Silent
         && !stopping;

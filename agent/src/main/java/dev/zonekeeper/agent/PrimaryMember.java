@@ -137,6 +137,7 @@ final class PrimaryMember
       case Action.Remember a -> remember(a);
       case Action.Promote a -> {
         wishes.forgetLastTerm();
+        named.leadSoon();
         roleChanges.execute(() -> promote(a.epoch()));
       }
       case Action.TakeWrites a -> {
@@ -569,6 +570,10 @@ final class PrimaryMember
     while (!Thread.interrupted()) {
       Thread.sleep(UPKEEP_EVERY);
       condition.report();
+      // A named that loads zones may be silent, and has its time. One that has ended has none.
+      if (election.standing().role() instanceof Role.Promoting(long epoch) && named.isDown()) {
+        election.post(new Event.PromotionFailed(epoch, "it has ended"));
+      }
       if (election.standing().role() instanceof Role.Leading) {
         if (!condition.hasRoom()) {
           desk.forgetRefusals();
