@@ -270,6 +270,7 @@ final class NamedKeeper implements StandbyNames.Keeper {
    * @return the zones that named cannot load
    */
   Set<Name> become(ZoneRole newRole) throws IOException, BadConfiguration, InterruptedException {
+    requireLead(newRole);
     Duration before = processorTime();
     turn.lock();
     try (var _ = server.standstills().changeOfRole()) {
@@ -320,15 +321,19 @@ final class NamedKeeper implements StandbyNames.Keeper {
       if (missing.stream().allMatch(zone -> error(zone).isPresent())) {
         return missing;
       }
-      if (followsSoon && role == ZoneRole.PRIMARY) {
-        throw new IOException("this member does not lead any more");
-      }
+      requireLead(role);
       long took = System.nanoTime() - began;
       if (took >= ZONES_LIMIT.toNanos() && took >= ZONES_LIMIT.plus(timeToLoad(zones)).toNanos()) {
         throw new NotLoadedInTime(missing);
       }
     }
     return missing;
+  }
+
+  private void requireLead(ZoneRole as) throws IOException {
+    if (followsSoon && as == ZoneRole.PRIMARY) {
+      throw new IOException("this member does not lead any more");
+    }
   }
 
   private Serving serving(ZoneRole as, ZonePlan of) {

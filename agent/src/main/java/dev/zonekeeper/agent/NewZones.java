@@ -89,10 +89,14 @@ final class NewZones {
       return false;
     }
     List<CatalogZone> next = missing.subList(0, Math.min(missing.size(), MADE_AT_A_TIME));
-    List<CatalogZone> seeded = seeded(refused.takenByNamed(now, next, wish), wish);
-    long wanted = missing.stream().filter(zone -> !refused.contains(zone.name())).count();
-    make(now, seeded, wish);
-    return wanted > seeded.size();
+    try {
+      List<CatalogZone> seeded = seeded(refused.takenByNamed(now, next, wish), wish);
+      long wanted = missing.stream().filter(zone -> !refused.contains(zone.name())).count();
+      make(now, seeded, wish);
+      return wanted > seeded.size();
+    } finally {
+      refused.triesNoMore();
+    }
   }
 
   private List<CatalogZone> missing(Catalog now, Wish wish) {
@@ -192,6 +196,7 @@ final class NewZones {
       refused.add(name, "it has no seed to begin from", wish);
       return false;
     }
+    refused.tries(name, seed.get());
     try {
       parts.files().begin(name, zone.id(), trials.firstFile(name, seed.get()));
       return true;

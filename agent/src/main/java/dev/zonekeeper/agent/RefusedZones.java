@@ -7,9 +7,12 @@ import dev.zonekeeper.cluster.catalog.CatalogZone;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -22,21 +25,37 @@ final class RefusedZones {
   private static final Logger LOG = LoggerFactory.getLogger(RefusedZones.class);
 
   private record Refusal(
-      ClusterFile.Zone zone, ZoneSpec rights, String why, Predicate<Name> isSpared) {
+      ClusterFile.Zone zone,
+      ZoneSpec rights,
+      Optional<SeedStamp> seed,
+      String why,
+      Predicate<Name> isSpared) {
     /** Whether the file still asks for just that. */
     boolean isOf(Wish wish) {
       return zone.equals(wish.zones().get(zone.name()))
-          && rights.equals(wish.rights().get(zone.name()));
+          && rights.equals(wish.rights().get(zone.name()))
+          && seed.map(SeedStamp::holds).orElse(true);
     }
   }
 
   private final MemberParts parts;
   private final NamedKeeper named;
   private final Map<Name, Refusal> refused = new ConcurrentHashMap<>();
+  private final Map<Name, SeedStamp> tried = new HashMap<>();
 
   RefusedZones(MemberParts parts, NamedKeeper named) {
     this.parts = parts;
     this.named = named;
+  }
+
+  /** If the zone is refused next, that is for what its seed says now. */
+  void tries(Name zone, Path seed) {
+    tried.put(zone, SeedStamp.of(seed));
+  }
+
+  /** Those that were tried and not refused are made. */
+  void triesNoMore() {
+    tried.clear();
   }
 
   void add(Name zone, String why, Wish wish) {
@@ -45,7 +64,9 @@ final class RefusedZones {
 
   private void add(Name zone, String why, Wish wish, Predicate<Name> isSpared) {
     LOG.error("zone {} is not what the cluster file asks for: {}", zone, why);
-    refused.put(zone, new Refusal(wish.zones().get(zone), wish.rights().get(zone), why, isSpared));
+    Optional<SeedStamp> seed = Optional.ofNullable(tried.get(zone));
+    refused.put(
+        zone, new Refusal(wish.zones().get(zone), wish.rights().get(zone), seed, why, isSpared));
   }
 
   boolean contains(Name zone) {

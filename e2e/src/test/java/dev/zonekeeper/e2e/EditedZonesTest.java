@@ -98,6 +98,30 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  void a_seed_that_was_mended_is_tried_again_with_the_next_change_of_the_file() throws Exception {
+    Path file = cluster.dir().resolve("cluster.json");
+    Path seed = zoneFile("my_host IN A " + ADDRESS, 1);
+    String zones = "\"zones\" : [ {\"name\": \"%s\", \"seed\": \"%s\"},".formatted(zone, seed);
+    Files.writeString(file, Files.readString(file).replaceFirst("\"zones\" : \\[", zones));
+    try {
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> cluster.zonekeeper("local status").out().contains("named does not load it"));
+
+      Files.writeString(seed, Files.readString(seed).replace("my_host", "my-host"));
+      LocalCluster.edit(file, whole -> whole.putObject("options").put("version", "none"));
+
+      await()
+          .atMost(LocalCluster.HEALING)
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(atTheLeader("my-host")).containsExactly(ADDRESS));
+    } finally {
+      LocalCluster.edit(
+          file, whole -> whole.<ObjectNode>without("options").withArray("/zones").remove(0));
+    }
+  }
+
+  @Test
   void one_keys_misspelt_rule_does_not_keep_another_from_its_rights() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     Path file = cluster.dir().resolve("cluster.json");

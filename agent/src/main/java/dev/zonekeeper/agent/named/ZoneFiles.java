@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -459,6 +460,12 @@ public final class ZoneFiles {
    */
   public boolean durablySaved(Name zone, long serial, Duration within)
       throws IOException, InterruptedException {
+    return durablySaved(zone, serial, within, () -> true);
+  }
+
+  /** The same, no longer than a writing may still come. */
+  boolean durablySaved(Name zone, long serial, Duration within, BooleanSupplier mayCome)
+      throws IOException, InterruptedException {
     ZoneSerial wanted = new ZoneSerial(serial);
     long deadline = System.nanoTime() + within.toNanos();
     Duration poll = FIRST_POLL;
@@ -470,7 +477,7 @@ public final class ZoneFiles {
         force(file(zone).getParent());
         return true;
       }
-      if (System.nanoTime() - deadline >= 0) {
+      if (System.nanoTime() - deadline >= 0 || !mayCome.getAsBoolean()) {
         return false;
       }
       Thread.sleep(poll);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -54,7 +55,7 @@ public final class ZoneWriter {
     ZoneSerial served = served(zone);
     OptionalLong changedSince = JournalNotes.beginning(files.journal(zone));
     boolean isSafe =
-        await(zone, changedSince.orElse(served.value()), atMost.dividedBy(3), atMost)
+        await(zone, changedSince.orElse(served.value()), atMost.dividedBy(3), atMost, () -> true)
             && (changedSince.isEmpty() || JournalNotes.leadsTo(files.journal(zone), served));
     if (!isSafe) {
       return write(zone, atMost);
@@ -67,7 +68,7 @@ public final class ZoneWriter {
    * Asks for a writing and waits for it.
    *
    * @param inLine for how long named may seem to write nothing
-   * @return the serial that is safe; empty if named has given up, or not begun
+   * @return the serial that is safe; empty if named has given up, or ended, or not begun
    * @throws IOException named does not answer, or is still writing after that time
    */
   OptionalLong tryToWrite(Name zone, Duration inLine, Duration atMost)
@@ -93,11 +94,12 @@ public final class ZoneWriter {
     try (var _ = server.pauses().allowed(atMost);
         var replacement = new Replacement(files.file(zone));
         var _ = server.standstills().writing(zone)) {
+      OptionalLong asked = server.pid();
       long serial = served(zone).value();
       if (!files.savedSerial(zone).equals(OptionalLong.of(serial))) {
         ask(zone); // else named would keep that in mind for its next writing
       }
-      if (!await(zone, serial, inLine, atMost)) {
+      if (!await(zone, serial, inLine, atMost, () -> server.pid().equals(asked))) {
         return OptionalLong.empty();
       }
       replacement.pause();
@@ -114,7 +116,7 @@ public final class ZoneWriter {
   ZoneSerial writeFrozen(Name zone, Duration atMost) throws IOException, InterruptedException {
     ask(zone);
     ZoneSerial last = served(zone);
-    if (!await(zone, last.value(), LOOK, atMost)) {
+    if (!await(zone, last.value(), LOOK, atMost, () -> true)) {
       throw new IOException("named has not written " + zone);
     }
     return last;
@@ -135,12 +137,15 @@ public final class ZoneWriter {
   /**
    * Whether the file comes to have that serial, durably. Of a writing that fails named says
    * nothing, but it has no file under way then; nor has it between those of two other zones.
+   *
+   * @param mayWrite false when no writing can come any more
    */
-  private boolean await(Name zone, long serial, Duration inLine, Duration atMost)
+  private boolean await(
+      Name zone, long serial, Duration inLine, Duration atMost, BooleanSupplier mayWrite)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + atMost.toNanos();
-    for (Duration look = inLine; !files.durablySaved(zone, serial, look); look = LOOK) {
-      if (!files.isAnyUnfinished()) {
+    for (Duration look = inLine; !files.durablySaved(zone, serial, look, mayWrite); look = LOOK) {
+      if (!mayWrite.getAsBoolean() || !files.isAnyUnfinished()) {
         return files.durablySaved(zone, serial, Duration.ZERO); // it may have ended just now
       }
       if (System.nanoTime() - deadline >= 0) {

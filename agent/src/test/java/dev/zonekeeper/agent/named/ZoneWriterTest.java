@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,23 @@ class ZoneWriterTest {
     await().ignoreExceptions().until(() -> writer.saveTransferred(ZONE, SHORTLY) == 2);
 
     assertThat(files.savedSerial(ZONE)).hasValue(2);
+  }
+
+  @Test
+  void nobodyWaitsForTheWritingOfANamedThatHasEnded() throws Exception {
+    var inVain = new ZoneWriter(server, NamedFixture.files(fixture.settings("elsewhere")));
+    FutureTask<Long> written = new FutureTask<>(() -> inVain.write(ZONE, Duration.ofDays(1)));
+    Thread writing = Thread.ofPlatform().daemon().start(written);
+    await()
+        .until(() ->
+            Stream.of(writing.getStackTrace()).anyMatch(at -> at.getMethodName().equals("await")));
+
+    server.kill();
+
+    assertThat(written)
+        .failsWithin(LIMIT)
+        .withThrowableThat()
+        .withMessageContaining("has not written");
   }
 
   @Test
