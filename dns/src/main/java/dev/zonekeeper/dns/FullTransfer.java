@@ -2,7 +2,6 @@ package dev.zonekeeper.dns;
 
 import dev.zonekeeper.dns.net.OwnConnection;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,11 +20,9 @@ import org.xbill.DNS.Type;
  * is}. dnsjava's transfer fails as a whole for one record that it cannot read.
  *
  * @param key signs the query, and must have signed the answer; empty: neither is signed
- * @param silence how long it waits for a connection, and for each message; less than 24 days
  * @param limit how long all of it may take
  */
-public record FullTransfer(
-    InetSocketAddress server, Optional<TsigKey> key, Duration silence, Duration limit) {
+public record FullTransfer(Optional<TsigKey> key, Duration limit) {
 
   /** The server has answered, but not with the zone, or not signed as it must be. */
   public static final class Refused extends Exception {
@@ -39,17 +36,19 @@ public record FullTransfer(
   /**
    * Blocks until it is over.
    *
+   * @param connection is closed then
    * @param each takes every record but the SOA record that ends the transfer; that they are the
    *     server's is known only when this has returned
    * @throws Refused its message is the RCODE, or begins with "TSIG", or says what is out of order
    * @throws IOException it does not answer, or not in time, or with what is no message
    */
-  public void run(Name zone, Consumer<Record> each) throws IOException, Refused {
+  public void run(OwnConnection connection, Name zone, Consumer<Record> each)
+      throws IOException, Refused {
     byte[] unsigned = Message.newQuery(Record.newRecord(zone, Type.AXFR, DClass.IN)).toWire();
     byte[] query = key.map(one -> one.sign(unsigned)).orElse(unsigned);
     Answer answer = new Answer(zone, key.map(one -> new Seals(one, query)), each);
     long end = System.nanoTime() + limit.toNanos();
-    try (OwnConnection connection = new OwnConnection(server, silence)) {
+    try (connection) {
       connection.send(query);
       while (!answer.isComplete) {
         if (System.nanoTime() - end > 0) {
@@ -59,7 +58,8 @@ public record FullTransfer(
       }
     } catch (SocketTimeoutException late) {
       throw new IOException(
-          "nothing of a transfer has come for %d s".formatted(silence.toSeconds()), late);
+          "nothing of a transfer has come for %d s".formatted(connection.patience().toSeconds()),
+          late);
     }
   }
 

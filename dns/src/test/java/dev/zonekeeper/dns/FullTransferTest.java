@@ -3,6 +3,7 @@ package dev.zonekeeper.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.zonekeeper.dns.net.OwnConnection;
 import dev.zonekeeper.dns.net.TcpFrames;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -90,10 +91,10 @@ class FullTransferTest {
   @Test
   void one_with_a_server_that_hangs_is_given_up_and_its_connection_closed() throws IOException {
     try (ServerSocket hanging = listen()) {
-      FullTransfer transfer =
-          new FullTransfer(address(hanging), Optional.empty(), Duration.ofSeconds(3), LONG);
+      var own = new OwnConnection(address(hanging), Duration.ofSeconds(3));
+      FullTransfer transfer = new FullTransfer(Optional.empty(), LONG);
 
-      assertThatThrownBy(() -> transfer.run(ZONE, _ -> {}))
+      assertThatThrownBy(() -> transfer.run(own, ZONE, _ -> {}))
           .isInstanceOf(IOException.class)
           .hasMessage("nothing of a transfer has come for 3 s");
 
@@ -122,7 +123,8 @@ class FullTransferTest {
     try (ServerSocket server = listen()) {
       Thread.startVirtualThread(() -> answer(server, records, signEvery, onTheWay));
       List<Record> got = new ArrayList<>();
-      new FullTransfer(address(server), Optional.of(KEY), LONG, LONG).run(ZONE, got::add);
+      new FullTransfer(Optional.of(KEY), LONG)
+          .run(new OwnConnection(address(server), LONG), ZONE, got::add);
       return got;
     }
   }

@@ -147,6 +147,25 @@ class DeclaredRecordsTest {
     assertThat(server.ask("strange.example.com", "GPOS")).hasSize(1);
   }
 
+  /** After a dozen refusals the operator asks whether the server takes any update at all. */
+  @Test
+  void an_update_that_only_asks_takes_nothing_away() {
+    server.update(ZONE, "add example.com 60 NULL \\# 2 cafe");
+    List<String> names = IntStream.range(0, 14).mapToObj(i -> "unfit" + i).toList();
+    operator.stop();
+    for (String name : names) {
+      operator.apply(
+          record("ARecord", name, "name: %s_, ipv4Addresses: [192.0.2.1]".formatted(name)));
+    }
+    operator.start();
+
+    names.forEach(name -> operator.awaitReason("ARecord", name, "Refused"));
+
+    assertThat(server.ask("example.com", "NULL")).hasSize(1);
+    names.forEach(name -> operator.delete("ARecord", name));
+    server.update(ZONE, "delete example.com NULL");
+  }
+
   @Test
   void a_typo_in_a_selector_takes_no_record_away() {
     String zone =
@@ -536,6 +555,27 @@ class DeclaredRecordsTest {
     operator.awaitReason("ARecord", "even", "Published");
     operator.awaitReason("Bind9Cluster", "odd", "Refused");
     operator.delete("Bind9Cluster", "odd");
+  }
+
+  @Test
+  void a_number_beyond_32_bits_hinders_only_its_own_cluster() {
+    operator.apply(
+        """
+        apiVersion: zonekeeper.dev/v1alpha1
+        kind: Bind9Cluster
+        metadata: {name: heavy}
+        spec:
+          primary:
+            placement:
+              nodeAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - {weight: 10000000000, preference: {}}
+        """);
+    operator.awaitReason("Bind9Cluster", "heavy", "Refused");
+    assertThat(operator.message("Bind9Cluster", "heavy")).contains("weight", "1-100");
+    operator.apply(record("ARecord", "light", "name: light, ipv4Addresses: [192.0.2.1]"));
+    operator.awaitReason("ARecord", "light", "Published");
+    operator.delete("Bind9Cluster", "heavy");
   }
 
   @Test

@@ -233,6 +233,19 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void nor_does_one_that_asks_for_more_primaries_too() {
+    primaries("lonely", 1, "primary: {replicas: 1}");
+    var _ = operator.client().pods().inNamespace(NAMESPACE).withName("lonely-primary-0").delete();
+    podsUpToDate(1, "0");
+    JsonNode before = primaries().at("/spec/template");
+
+    declare("primary: {replicas: 3}, pods: {heapMiB: 100}");
+
+    await().atMost(SOON).until(() -> !primaries().at("/spec/template").equals(before));
+    assertThat(primaries().at("/spec/updateStrategy/rollingUpdate/partition").asInt()).isZero();
+  }
+
+  @Test
   void nor_are_more_copies_asked_for_than_there_are() {
     threePrimaries("greedy", "");
     leaseOf(3, 2);

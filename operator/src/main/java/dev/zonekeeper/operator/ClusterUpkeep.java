@@ -340,7 +340,7 @@ final class ClusterUpkeep {
     }
     boolean isAloneAndDown =
         primaries.getSpec().getReplicas() == 1
-            && plan.replicas(Kind.PRIMARY) == 1
+            && plan.hasVolumes()
             && ClusterView.ready(primaries) == 0;
     if (lease.isEmpty() || ClusterView.isChanging(primaries) || isAloneAndDown) {
       return Optional.empty();

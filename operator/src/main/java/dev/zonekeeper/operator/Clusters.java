@@ -223,7 +223,8 @@ final class Clusters {
           throw new NotReady(
               "ZoneTaken", "it lies within the zone of a resource that is gone", SOON);
         }
-        if (leftOver.stays(zone, name, new NameServer(updates(place), Optional.empty()), isGiven)) {
+        if (leftOver.stays(
+            zone, name, NameServer.service(updates(place), Optional.empty()), isGiven)) {
           cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
           owner = Owner.CLUSTER;
           wasKept = true;
@@ -255,7 +256,7 @@ final class Clusters {
       throw new NotReady("DuplicateZone", "another resource was faster", SOON);
     }
     return new Target(
-        new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate),
+        new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate, true),
         place,
         Optional.empty(),
         owner != Owner.CLUSTER,
@@ -351,7 +352,7 @@ final class Clusters {
       Owner owner = cluster.owner(name, id(zone));
       if (owner == Owner.CLUSTER) {
         return Optional.of(
-            new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate));
+            new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate, true));
       }
       Map<Name, String> ids = new HashMap<>();
       if (owner == Owner.THIS) {
@@ -568,7 +569,7 @@ final class Clusters {
   NameServer outside(String namespace, String address, DnsZoneSpec.Key keySecret) throws NotReady {
     Optional<TsigKey> key =
         keySecret == null ? Optional.empty() : Optional.of(keys.of(namespace, keySecret));
-    return new NameServer(resolved(address), key, beforeUpdate);
+    return new NameServer(resolved(address), key, beforeUpdate, false);
   }
 
   /** An address or a name, with or without a port. */

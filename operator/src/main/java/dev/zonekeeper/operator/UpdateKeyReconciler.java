@@ -292,7 +292,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     }
     Rotation.check(key.getSpec());
     checkOwn(key, secretName);
-    NameServer server = new NameServer(clusters.updates(purpose.place), Optional.of(secret));
+    NameServer server = NameServer.service(clusters.updates(purpose.place), Optional.of(secret));
     // Who finds the Secret can use the key at once.
     var _ =
         clusters.isOfStranger(key, purpose.place)

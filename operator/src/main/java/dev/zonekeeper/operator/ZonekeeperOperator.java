@@ -156,6 +156,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
     ObjectMapper json =
         new ObjectMapper(unbounded)
             .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false)
+            .addHandler(new AnyInteger())
             .addMixIn(Quantity.class, AnyQuantity.class)
             .addMixIn(ObjectMeta.class, WithoutManagedFields.class);
     return new KubernetesClientBuilder()

@@ -65,7 +65,7 @@ class TenureTest {
   void no_update_is_sent_after_that() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var at = new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
-      NameServer server = new NameServer(at, Optional.empty(), tenure::check);
+      NameServer server = new NameServer(at, Optional.empty(), tenure::check, false);
       renew();
 
       now = Duration.ofMinutes(1);

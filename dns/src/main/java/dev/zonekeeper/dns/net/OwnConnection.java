@@ -26,15 +26,46 @@ public final class OwnConnection implements Closeable {
    * @throws IOException a {@link SocketTimeoutException} if that is over
    */
   public OwnConnection(InetSocketAddress server, Duration patience) throws IOException {
+    this(server, patience, patience);
+  }
+
+  private OwnConnection(InetSocketAddress server, Duration toConnect, Duration patience)
+      throws IOException {
     this.patience = patience;
     this.socket = SocketChannel.open().socket();
     try {
       socket.setSendBufferSize(2 * TcpFrames.MAX_MESSAGE); // sending has no time limit
-      socket.connect(server, (int) patience.toMillis());
+      socket.connect(server, (int) toConnect.toMillis());
     } catch (IOException | RuntimeException e) {
       socket.close();
       throw e;
     }
+  }
+
+  /**
+   * Connects, and returns when a query has been answered on that connection, with whatever RCODE.
+   *
+   * @param within how long it waits for each of the two; 1 ms to 24 days
+   * @param patience how long it waits for each message after that
+   * @throws IOException a {@link SocketTimeoutException} if there is no answer in time
+   */
+  public static OwnConnection tried(
+      InetSocketAddress server, byte[] query, Duration within, Duration patience)
+      throws IOException {
+    OwnConnection connection = new OwnConnection(server, within, patience);
+    try {
+      connection.send(query);
+      byte[] _ = connection.receive(within);
+      return connection;
+    } catch (IOException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /** How long it waits for each message. */
+  public Duration patience() {
+    return patience;
   }
 
   /** Sends a message of at most 65,535 octets. */
@@ -48,7 +79,11 @@ public final class OwnConnection implements Closeable {
    * @throws IOException a {@link SocketTimeoutException} if not all of it has come in time
    */
   public byte[] receive() throws IOException {
-    return TcpFrames.read(until(System.nanoTime() + patience.toNanos()))
+    return receive(patience);
+  }
+
+  private byte[] receive(Duration within) throws IOException {
+    return TcpFrames.read(until(System.nanoTime() + within.toNanos()))
         .orElseThrow(() -> new EOFException("it has ended the connection early"));
   }
 

@@ -19,11 +19,18 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.xbill.DNS.Address;
 
 /** What members read: what the cluster shall be, and its keys. */
 final class Configuration {
   private static final String FILE = "cluster.json";
+  private static final String SEED = "empty-zone";
+
+  /** RFC 1123 section 2.1, with room for "hostmaster." before it. */
+  private static final Pattern HOST_NAME =
+      Pattern.compile("(?i)(?=.{0,243}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private Configuration() {}
@@ -33,7 +40,7 @@ final class Configuration {
    *
    * @param before the one that is there: zones, seeds and keys that it has stay, and its revision
    *     grows with each change
-   * @throws IllegalArgumentException it cannot be read, or an address is none
+   * @throws IllegalArgumentException it cannot be read, or a name server's name or address is none
    */
   static ConfigMap file(ClusterPlan plan, Optional<ConfigMap> before) {
     ObjectNode there = read(before);
@@ -53,14 +60,17 @@ final class Configuration {
     if (!plan.options().isEmpty()) {
       file.set("options", JSON.valueToTree(plan.options()));
     }
-    if (!there.isEmpty() && !file.equals(there)) {
+    String emptyZone = emptyZone(plan);
+    // Members look at a seed again when the file changes.
+    if (!there.isEmpty()
+        && !(file.equals(there) && emptyZone.equals(before.orElseThrow().getData().get(SEED)))) {
       file.put("revision", file.path("revision").asInt() + 1);
     }
     return new ConfigMapBuilder()
         .withMetadata(plan.metadata(plan.name()))
         .addToData(before.map(ConfigMap::getData).orElse(Map.of()))
         .addToData(FILE, file.toPrettyString() + "\n")
-        .addToData("empty-zone", emptyZone(plan))
+        .addToData(SEED, emptyZone)
         .build();
   }
 
@@ -126,7 +136,7 @@ final class Configuration {
       return zone.append("@ IN NS ").append(service.formatted("ro")).append('\n').toString();
     }
     for (NameServer server : servers) {
-      zone.append("@ IN NS %s\n".formatted(server.hostname()));
+      zone.append("@ IN NS %s\n".formatted(hostName(server.hostname())));
     }
     for (NameServer server : servers) {
       // named ignores those that are not in the zone.
@@ -142,6 +152,16 @@ final class Configuration {
       }
     }
     return zone.toString();
+  }
+
+  /** With another name, named would load no new zone. */
+  private static String hostName(String text) {
+    if (!HOST_NAME.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "nameServers: expected a host name of letters, digits and hyphens, found \"%s\""
+              .formatted(text));
+    }
+    return text;
   }
 
   /** Older definitions let any text in, and it goes into a zone file. */

@@ -3,6 +3,7 @@ package dev.zonekeeper.operator.content;
 import static dev.zonekeeper.dns.ExactRecords.withTtl;
 
 import dev.zonekeeper.operator.content.Difference.Change;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
@@ -70,10 +73,11 @@ public final class Updates {
     return updates.batches;
   }
 
-  /** One that changes nothing: what it deletes is not there. */
+  /** One that changes nothing: it deletes one record, whose data it has drawn by lot. */
   public static Message ofNothing(Name zone) {
     Update nothing = new Update(zone);
-    nothing.delete(zone, Type.NULL); // no zone file can have it
+    byte[] data = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+    nothing.delete(Record.newRecord(zone, Type.NULL, DClass.IN, 0, data));
     return nothing;
   }
 

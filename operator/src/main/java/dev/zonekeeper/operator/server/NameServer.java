@@ -31,8 +31,11 @@ import org.xbill.DNS.Type;
  *
  * @param key for both; empty: it is asked without one
  * @param beforeUpdate does not return if no update may be sent any more
+ * @param isService each socket gets to one of several members. Kubernetes needs a minute to notice
+ *     a node that is dead, so one that does not answer at once is passed over
  */
-public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable beforeUpdate) {
+public record NameServer(
+    InetSocketAddress at, Optional<TsigKey> key, Runnable beforeUpdate, boolean isService) {
   /** In octets; a signature needs room, too. */
   private static final int LARGEST_UPDATE = 65_000;
 
@@ -47,9 +50,24 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
 
   private static final Duration QUICK_ANSWER = Duration.ofSeconds(3);
 
-  /** One whose updates change nothing, or may come at any time. */
+  private static final Duration AT_ONCE = Duration.ofMillis(500);
+
+  /** With one of three dead, the try after these is in vain once in 243 times. */
+  private static final int PASSED_OVER = 4;
+
+  /** A single server whose updates change nothing, or may come at any time. */
   public NameServer(InetSocketAddress at, Optional<TsigKey> key) {
-    this(at, key, () -> {});
+    this(at, key, () -> {}, false);
+  }
+
+  /** The same for the Service of a cluster's primaries. */
+  public static NameServer service(InetSocketAddress at, Optional<TsigKey> key) {
+    return new NameServer(at, key, () -> {}, true);
+  }
+
+  /** How often another socket is worth a try. */
+  int otherTries() {
+    return isService ? PASSED_OVER : 0;
   }
 
   /**
@@ -58,7 +76,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
    * @throws ServerFailure it does not answer, or does not serve the zone
    */
   public SOARecord soa(Name zone) throws ServerFailure {
-    Message answer = ask(Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN)), zone);
+    Message answer = ask(soaQuery(zone), zone);
     for (Record record : answer.getSection(Section.ANSWER)) {
       if (record instanceof SOARecord soa && soa.getName().equals(zone)) {
         return soa;
@@ -102,7 +120,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
    */
   public void transfer(Name zone, Consumer<Record> each) throws ServerFailure {
     try {
-      new FullTransfer(at, key, SILENCE, TRANSFER).run(zone, each);
+      new FullTransfer(key, TRANSFER).run(connect(zone, SILENCE), zone, each);
     } catch (FullTransfer.Refused refused) {
       throw refusedTransfer(zone, refused);
     } catch (IOException silent) {
@@ -160,7 +178,7 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
       boolean isSmall =
           question.getHeader().getOpcode() == Opcode.QUERY
               && question.getQuestion().getType() == Type.SOA;
-      answer = isSmall ? byUdp(question, signer) : byTcp(question, signer);
+      answer = isSmall ? byUdp(question, signer) : byTcp(question, zone, signer);
     } catch (IOException silent) {
       throw unreachable(silent);
     }
@@ -177,22 +195,54 @@ public record NameServer(InetSocketAddress at, Optional<TsigKey> key, Runnable b
     return answer;
   }
 
+  private static Message soaQuery(Name zone) {
+    return Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN));
+  }
+
+  /** A query finds a member that answers: an update must not be sent twice. */
+  private OwnConnection connect(Name zone, Duration patience) throws IOException {
+    byte[] query = soaQuery(zone).toWire();
+    return ofOneThatAnswers(
+        () -> OwnConnection.tried(at, query, AT_ONCE, patience),
+        () -> new OwnConnection(at, patience));
+  }
+
   private Message byUdp(Message question, TSIG signer) throws IOException {
+    return ofOneThatAnswers(
+        () -> byUdp(question, signer, AT_ONCE), () -> byUdp(question, signer, QUICK_ANSWER));
+  }
+
+  private interface Try<T> {
+    T get() throws IOException;
+  }
+
+  private <T> T ofOneThatAnswers(Try<T> hasty, Try<T> patient) throws IOException {
+    for (int i = 0; i < otherTries(); i++) {
+      try {
+        return hasty.get();
+      } catch (IOException _) {
+        // the last try says what is the matter
+      }
+    }
+    return patient.get();
+  }
+
+  private Message byUdp(Message question, TSIG signer, Duration patience) throws IOException {
     SimpleResolver resolver = new SimpleResolver(at);
-    resolver.setTimeout(QUICK_ANSWER);
+    resolver.setTimeout(patience);
     resolver.setTSIGKey(signer);
     return resolver.send(question);
   }
 
   /** Not by dnsjava's resolver: that keeps one connection to an address, also if it hangs. */
-  private Message byTcp(Message unsigned, TSIG signer) throws IOException {
+  private Message byTcp(Message unsigned, Name zone, TSIG signer) throws IOException {
     boolean isUpdate = unsigned.getHeader().getOpcode() == Opcode.UPDATE;
     Message question = unsigned.clone();
     if (signer != null) {
       signer.apply(question, null);
     }
     byte[] request = question.toWire();
-    try (OwnConnection connection = new OwnConnection(at, isUpdate ? ANSWER : QUICK_ANSWER)) {
+    try (OwnConnection connection = connect(zone, isUpdate ? ANSWER : QUICK_ANSWER)) {
       if (isUpdate) {
         beforeUpdate.run();
       }

@@ -38,6 +38,14 @@ public final class Serials {
    * others. Signatures of answers are not checked: a serial is no more than a reason to look.
    */
   public static Map<Name, Long> of(NameServer server, List<Name> zones) {
+    Map<Name, Long> serials = byOneSocket(server, zones);
+    for (int i = 0; i < server.otherTries() && serials.isEmpty(); i++) {
+      serials = byOneSocket(server, zones);
+    }
+    return serials;
+  }
+
+  private static Map<Name, Long> byOneSocket(NameServer server, List<Name> zones) {
     Map<Name, Long> serials = new HashMap<>();
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(server.at());
