@@ -170,9 +170,11 @@ final class NamedKeeper implements StandbyNames.Keeper {
           .unanswered()
           .nextGivenUp()
           .ifPresent(zone -> Thread.startVirtualThread(() -> killIfStuck(zone, ZONES_LIMIT)));
+      OptionalLong asked = server.pid();
       switch (busy.look(() -> probe.probe(anyZone(), PROBE_LIMIT))) {
         case NamedHealth.Alive _ -> setHealthy(true);
         case NamedHealth.AtWork _ -> LOG.info("named is too busy to answer within a second");
+        case NamedHealth.Silent _ when !server.pid().equals(asked) -> {} // not of its successor
         case NamedHealth.Silent silent -> {
           LOG.warn("named does not answer: {}", silent.why());
           setHealthy(false);
