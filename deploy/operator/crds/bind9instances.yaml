@@ -328,6 +328,17 @@ spec:
                             required:
                             - key
                             - operator
+                            anyOf:
+                            - required:
+                              - values
+                              properties:
+                                values:
+                                  minItems: 1
+                            - properties:
+                                operator:
+                                  enum:
+                                  - Exists
+                                  - DoesNotExist
                           type: array
                         matchLabels:
                           additionalProperties:

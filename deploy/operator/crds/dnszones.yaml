@@ -88,6 +88,17 @@ spec:
                             required:
                             - key
                             - operator
+                            anyOf:
+                            - required:
+                              - values
+                              properties:
+                                values:
+                                  minItems: 1
+                            - properties:
+                                operator:
+                                  enum:
+                                  - Exists
+                                  - DoesNotExist
                           type: array
                         matchLabels:
                           additionalProperties:
@@ -210,6 +221,17 @@ spec:
                             required:
                             - key
                             - operator
+                            anyOf:
+                            - required:
+                              - values
+                              properties:
+                                values:
+                                  minItems: 1
+                            - properties:
+                                operator:
+                                  enum:
+                                  - Exists
+                                  - DoesNotExist
                           type: array
                         matchLabels:
                           additionalProperties:

@@ -45,6 +45,7 @@ class DeclaredRecordsTest {
             "2.0.192.in-addr.arpa",
             "still.example",
             "headed.example",
+            "glued.example",
             "chosen.example");
     operator = OperatorOnApi.in(api, "records");
     operator.serverElsewhere(server);
@@ -180,6 +181,10 @@ class DeclaredRecordsTest {
         operator.refusal(OperatorOnApi.manifest("DNSZone", "chosen", zone.formatted("in")));
 
     assertThat(refusal).contains("Unsupported value: \"in\"");
+    String bare = zone.replace(", values: [chosen]", "");
+    assertThat(operator.refusal(OperatorOnApi.manifest("DNSZone", "chosen", bare.formatted("In"))))
+        .contains("values");
+    operator.rehearse(OperatorOnApi.manifest("DNSZone", "chosen", bare.formatted("Exists")));
     assertThat(server.ask("www.chosen.example", "A")).containsExactly("192.0.2.1");
   }
 
@@ -482,6 +487,22 @@ class DeclaredRecordsTest {
     operator.apply(OperatorOnApi.manifest("DNSZone", "headed", zone.formatted("host.example.")));
 
     operator.awaitReason("DNSZone", "headed", "Served");
+  }
+
+  @Test
+  void the_address_of_a_name_server_takes_no_declared_alias_away() {
+    String zone = "zoneName: glued.example, clusterRef: elsewhere";
+    operator.apply(
+        OperatorOnApi.manifest("DNSZone", "glued", zone),
+        record("CNAMERecord", "glued", "name: first, target: other.example.")
+            .replace("zoneRef: example", "zoneRef: glued"));
+    operator.awaitReason("CNAMERecord", "glued", "Published");
+
+    String servers = ", nameServers: [{hostname: first.glued.example., ipv4Address: 192.0.2.53}]";
+    operator.apply(OperatorOnApi.manifest("DNSZone", "glued", zone + servers));
+
+    operator.awaitReason("DNSZone", "glued", "Conflict");
+    assertThat(server.ask("first.glued.example", "CNAME")).containsExactly("other.example.");
   }
 
   @Test

@@ -115,7 +115,7 @@ record ZoneClaims(
 
   /**
    * Puts them together. A mistake in a record that was good takes nothing out of the zone: what it
-   * was about stays as it is. Nor does an older resource that is given the name of a younger one.
+   * was about stays as it is. Nor does a claim for another type at the name of what is there.
    */
   Declared declared(Name zone, ZoneContent content) {
     Set<SetKey> nobodys = new HashSet<>(content.kept().sets());
@@ -128,8 +128,7 @@ record ZoneClaims(
       }
     }
     Set<SetKey> there = content.kept().sets();
-    Comparator<Claim> newOnesLast =
-        Comparator.comparing(claim -> !claim.by().equals(OF_ZONE) && !there.contains(claim.key()));
+    Comparator<Claim> newOnesLast = Comparator.comparing(claim -> !there.contains(claim.key()));
     return Declared.of(zone, claims.stream().sorted(newOnesLast).toList(), doubtful);
   }
 

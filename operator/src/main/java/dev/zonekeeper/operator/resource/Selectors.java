@@ -8,6 +8,7 @@ import java.util.Map;
 /** Label selectors, as Kubernetes understands them. */
 public final class Selectors {
   static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
+  static final List<String> WITHOUT_VALUES = List.of("Exists", "DoesNotExist");
 
   private Selectors() {}
 
@@ -15,7 +16,8 @@ public final class Selectors {
    * Passes if it can be understood; one that cannot matches nothing.
    *
    * @param field where it stands, for the message
-   * @throws IllegalArgumentException a requirement lacks its key, or has no known operator
+   * @throws IllegalArgumentException a requirement lacks its key, or its values, or has no known
+   *     operator
    */
   public static void check(String field, LabelSelector selector) {
     if (selector == null || selector.getMatchExpressions() == null) {
@@ -28,6 +30,11 @@ public final class Selectors {
         throw new IllegalArgumentException(
             "%s: each of matchExpressions needs a key, and one of the operators %s"
                 .formatted(field, String.join(", ", OPERATORS)));
+      }
+      if (!WITHOUT_VALUES.contains(one.getOperator())
+          && (one.getValues() == null || one.getValues().isEmpty())) {
+        throw new IllegalArgumentException(
+            "%s: the operator %s needs values".formatted(field, one.getOperator()));
       }
     }
   }

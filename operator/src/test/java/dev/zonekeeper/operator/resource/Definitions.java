@@ -88,11 +88,17 @@ final class Definitions {
     return columns;
   }
 
-  /** Kubernetes' type of a label selector takes any word for an operator. */
+  /** Kubernetes' type of a label selector takes any word for an operator, and In of nothing. */
   private static void refuseTypos(JsonNode selector) {
     if (selector.at("/properties/matchExpressions/items") instanceof ObjectNode requirement) {
       requirement.putArray("required").add("key").add("operator");
       Selectors.OPERATORS.forEach(requirement.withArray("/properties/operator/enum")::add);
+      ArrayNode either = requirement.putArray("anyOf");
+      ObjectNode withValues = either.addObject();
+      withValues.putArray("required").add("values");
+      withValues.withObject("/properties/values").put("minItems", 1);
+      Selectors.WITHOUT_VALUES.forEach(
+          either.addObject().withArray("/properties/operator/enum")::add);
     }
   }
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,5 +20,14 @@ class SelectorsTest {
 
     assertThatThrownBy(() -> Selectors.check("recordsFrom", selector))
         .hasMessageStartingWith("recordsFrom: each of matchExpressions needs a key");
+  }
+
+  @Test
+  void nor_is_one_that_lacks_its_values() {
+    var selector =
+        new LabelSelector(List.of(new LabelSelectorRequirement("zone", "In", null)), Map.of());
+
+    assertThatThrownBy(() -> Selectors.check("recordsFrom", selector))
+        .hasMessage("recordsFrom: the operator In needs values");
   }
 }
