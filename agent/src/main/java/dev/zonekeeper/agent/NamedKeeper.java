@@ -489,8 +489,9 @@ final class NamedKeeper implements StandbyNames.Keeper {
     OptionalLong silent = server.pid();
     Duration before = processorTime();
     Duration limit = AT_WORK_LIMIT.plus(timeToLoad(answered));
-    if (Hang.isOne(this::isSilentAfterItsGrace, this::processorTime, limit)
-        && server.pid().equals(silent)) { // the time of its successor says nothing
+    BooleanSupplier isThere = () -> !isDown() && server.pid().equals(silent);
+    if (Hang.isOne(() -> isSilentAfterItsGrace(isThere), this::processorTime, limit)
+        && isThere.getAsBoolean()) { // the time of its successor says nothing
       LOG.warn("killing named, which does not answer");
       wasAtWork = hasWorkedLongSince(before);
       server.kill();
@@ -501,11 +502,14 @@ final class NamedKeeper implements StandbyNames.Keeper {
     return files.loadTimes().of(zones).multipliedBy(patience);
   }
 
-  private boolean isSilentAfterItsGrace() throws InterruptedException {
-    Thread.sleep(leads || role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE);
-    return !server.isStarting()
+  private boolean isSilentAfterItsGrace(BooleanSupplier isThere) throws InterruptedException {
+    return Hang.outlasts(this::grace, isThere)
         && probe.probe(anyZone(), PROBE_LIMIT) instanceof NamedHealth.Silent
         && !stopping;
+  }
+
+  private Duration grace() {
+    return leads || role == ZoneRole.PRIMARY ? LEADER_GRACE : FOLLOWER_GRACE;
   }
 
   private boolean hasWorkedLongSince(Duration before) {

@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.named;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -11,6 +12,8 @@ public final class Hang {
   /** So much processor time within one look, and a named is at work. */
   static final Duration WORK = Duration.ofMillis(100);
 
+  private static final Duration STEP = Duration.ofMillis(50);
+
   /** Takes a second or more. */
   @FunctionalInterface
   public interface Look {
@@ -19,6 +22,21 @@ public final class Hang {
   }
 
   private Hang() {}
+
+  /**
+   * Leaves a silent named alone for a while.
+   *
+   * @param grace for how long; it may change meanwhile
+   * @return whether it is still there; false as soon as it has ended, for the next needs a watch
+   */
+  public static boolean outlasts(Supplier<Duration> grace, BooleanSupplier isThere)
+      throws InterruptedException {
+    long begun = System.nanoTime();
+    while (isThere.getAsBoolean() && System.nanoTime() - begun < grace.get().toNanos()) {
+      Thread.sleep(STEP);
+    }
+    return isThere.getAsBoolean();
+  }
 
   /**
    * Looks until named answers, or it is to be killed.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class HangTest {
   private static final Duration LONG = Duration.ofMinutes(2);
@@ -29,5 +30,17 @@ final class HangTest {
   void nor_one_whose_time_is_over() throws Exception {
     assertThat(Hang.isOne(this::isSilentFourTimes, () -> Duration.ofSeconds(looks), Duration.ZERO))
         .isTrue();
+  }
+
+  @Test
+  @Timeout(60)
+  void the_grace_of_one_that_has_ended_is_over() throws Exception {
+    assertThat(Hang.outlasts(() -> LONG, this::isSilentFourTimes)).isFalse();
+  }
+
+  @Test
+  @Timeout(60)
+  void a_grace_gets_shorter_when_its_member_takes_over() throws Exception {
+    assertThat(Hang.outlasts(() -> ++looks < 3 ? LONG : Duration.ZERO, () -> true)).isTrue();
   }
 }
