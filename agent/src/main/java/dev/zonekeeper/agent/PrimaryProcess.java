@@ -199,6 +199,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     LoopbackUdp updates =
         new LoopbackUdp(parts.server().address(), UPDATE_SOCKETS, toNamed(DnsPool.Limits.UPDATES));
     parts.server().onExit(reason -> updates.hangUp(reason.sentence()));
+    parts.server().onFailedStart(updates::hangUp);
     this.member = new PrimaryMember(parts, election, lease, desk, follow, named, updates);
     hands.set(member);
     parts.roleFile().write("standby");

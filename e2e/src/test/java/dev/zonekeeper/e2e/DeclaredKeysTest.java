@@ -238,6 +238,9 @@ class DeclaredKeysTest {
         .untilAsserted(() -> {
           JsonNode now = operator.getIn("keys", "v1", kind, name);
           assertThat(now.at("/metadata/uid")).isNotEqualTo(before.at("/metadata/uid"));
+          assertThat(now.path("data").fieldNames())
+              .toIterable()
+              .containsExactlyInAnyOrderElementsOf(before.path("data")::fieldNames);
           assertThat(now.path("data").equals(before.path("data"))).isTrue();
         });
   }

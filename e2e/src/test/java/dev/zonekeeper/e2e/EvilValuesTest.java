@@ -52,6 +52,8 @@ class EvilValuesTest {
   private static final String KEY = "keySecret: {name: elsewhere-key, key: key}";
   private static final String SERVER = "nameServers: [{hostname: ns.example.net.}]";
   private static final String PLACED = "placement: {spread: [{topologyKey: rack}]}";
+  private static final String CHOSEN =
+      "[{selector: {matchExpressions: [{key: a, operator: In, values: [a]}]}}]";
   private static final String OPTION = "options: {version: none}";
   private static final String RECORD = "zoneRef: example, name: a, ";
 
@@ -71,14 +73,15 @@ class EvilValuesTest {
               List.of(
                   "primaryServers: [192.0.2.1], zones: [a.example], %s, %s, %s"
                       .formatted(KEY, PLACED, OPTION),
-                  "clusterRef: elsewhere, zonesFrom: [{selector: {}}], " + KEY)),
+                  "clusterRef: elsewhere, zonesFrom: %s, %s".formatted(CHOSEN, KEY))),
           entry(
               "ClusterBind9Provider",
               List.of("namespace: values, clusterRef: elsewhere, tenants: [{namespaces: [a]}]")),
           entry(
               "DNSZone",
               List.of(
-                  "zoneName: a.example, clusterRef: elsewhere, " + SERVER,
+                  "zoneName: a.example, clusterRef: elsewhere, %s, recordsFrom: %2$s, bind9InstancesFrom: %2$s"
+                      .formatted(SERVER, CHOSEN),
                   "zoneName: b.example, clusterRef: elsewhere, importFrom: {configMap: {name: a, key: a}}",
                   "zoneName: c.example, clusterRef: elsewhere, importFrom: {server: {address: 127.0.0.1, %s}}"
                       .formatted(KEY))),

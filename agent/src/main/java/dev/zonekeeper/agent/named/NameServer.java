@@ -63,6 +63,7 @@ public final class NameServer implements AutoCloseable {
   private final Pauses pauses = new Pauses();
   private final Unanswered unanswered = new Unanswered();
   private final List<Consumer<ExitReason>> exitListeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<String>> failureListeners = new CopyOnWriteArrayList<>();
 
   /** One at a time: start, stop, apply, prepare. */
   private final ReentrantLock turn = new ReentrantLock();
@@ -324,7 +325,7 @@ public final class NameServer implements AutoCloseable {
       }
       unanswered.forget();
       NamedProcess process = launch();
-      startCheck.await(process, within, this::timeToGetReady);
+      awaitStart(process, within);
       var _ =
           process
               .exit()
@@ -336,6 +337,18 @@ public final class NameServer implements AutoCloseable {
     } finally {
       isStarting = false;
       turn.unlock();
+    }
+  }
+
+  private void awaitStart(NamedProcess process, Duration within)
+      throws NamedFailure, InterruptedException {
+    try {
+      startCheck.await(process, within, this::timeToGetReady);
+    } catch (NamedFailure failure) {
+      if (!process.alive()) {
+        failureListeners.forEach(listener -> listener.accept(failure.getMessage()));
+      }
+      throw failure;
     }
   }
 
@@ -452,6 +465,14 @@ public final class NameServer implements AutoCloseable {
    */
   public void onExit(Consumer<ExitReason> listener) {
     exitListeners.add(listener);
+  }
+
+  /**
+   * Called with the reason when a named whose {@link #start} fails has ended, before another can
+   * begin. It may have had its ports, and messages in them.
+   */
+  public void onFailedStart(Consumer<String> listener) {
+    failureListeners.add(listener);
   }
 
   /** Whether named takes an empty update of the zone, which it does after all that it has read. */

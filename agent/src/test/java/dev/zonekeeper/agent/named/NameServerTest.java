@@ -273,6 +273,8 @@ class NameServerTest {
     NameServer server = fixture.server(settings);
     CompletableFuture<ExitReason> exit = new CompletableFuture<>();
     server.onExit(exit::complete);
+    CompletableFuture<Boolean> ranThen = new CompletableFuture<>();
+    server.onFailedStart(_ -> ranThen.complete(server.isRunning()));
     server.apply(ZoneRole.PRIMARY, fixture.serving());
     Files.writeString(settings.namedConf(), "options { nonsense yes; };");
 
@@ -281,6 +283,7 @@ class NameServerTest {
         .hasMessageContaining("exited with code 1")
         .hasMessageContaining("unknown option 'nonsense'");
     assertThat(exit).isNotDone();
+    assertThat(ranThen).isCompletedWithValue(false);
   }
 
   @Test
