@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 
@@ -25,6 +26,7 @@ public final class SlowZones {
   private final CheckZone checkzone;
   private final ZoneFiles files;
   private final Duration allowance;
+  private final LongSupplier nanos;
 
   /** With their ids: one that is made anew is another. */
   private final Map<Name, String> slow = new ConcurrentHashMap<>();
@@ -35,6 +37,11 @@ public final class SlowZones {
    * @param allowance {@link #ALLOWANCE}, but in tests
    */
   public SlowZones(NamedTools tools, ZoneFiles files, Duration allowance) {
+    this(tools, files, allowance, System::nanoTime);
+  }
+
+  SlowZones(NamedTools tools, ZoneFiles files, Duration allowance, LongSupplier nanos) {
+    this.nanos = nanos;
     this.checkzone = new CheckZone(tools);
     this.files = files;
     this.allowance = allowance;
@@ -45,7 +52,7 @@ public final class SlowZones {
    * should not run: a try takes as much memory as the zone. The catalog is never one.
    */
   public Optional<Name> find(Collection<ZoneSpec> zones) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + allowance.toNanos();
+    long deadline = nanos.getAsLong() + allowance.toNanos();
     Map<ZoneSpec, Long> sizes =
         zones.stream()
             .filter(zone -> !zone.zone().equals(ZoneSpec.CATALOG) && !has(zone))
@@ -57,7 +64,7 @@ public final class SlowZones {
         slow.put(zone.zone(), zone.id());
         return Optional.of(zone.zone());
       }
-      if (System.nanoTime() - deadline >= 0) {
+      if (nanos.getAsLong() - deadline >= 0) {
         break;
       }
     }

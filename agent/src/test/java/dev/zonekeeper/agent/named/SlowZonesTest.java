@@ -21,16 +21,21 @@ import org.xbill.DNS.Name;
 class SlowZonesTest {
   private static final String ENDLESS = "$GENERATE 1-2000000000 x A 192.0.2.1\n";
   private static final String LARGER = "; of no weight\n".repeat(100);
+  private static final Duration ALLOWANCE = Duration.ofSeconds(2);
 
   @TempDir Path folder;
   private ZoneFiles files;
   private SlowZones slow;
+  private long now;
+  private Duration eachTry = Duration.ZERO;
 
   @BeforeEach
   void open() throws Exception {
     Files.createDirectories(folder.resolve("dyn"));
     files = new ZoneFiles(folder, Clock.systemUTC());
-    slow = new SlowZones(NamedTools.of(NamedFixture.named()), files, Duration.ofSeconds(2));
+    slow =
+        new SlowZones(
+            NamedTools.of(NamedFixture.named()), files, ALLOWANCE, () -> now += eachTry.toNanos());
   }
 
   @Test
@@ -47,6 +52,14 @@ class SlowZonesTest {
     assertThat(slow.leaveOut(madeAnew)).isEqualTo(madeAnew);
     assertThat(slow.forget(endless.zone())).isTrue();
     assertThat(slow.leaveOut(all)).isEqualTo(all);
+  }
+
+  @Test
+  void noTryBeginsAfterTheAllowance() throws Exception {
+    eachTry = ALLOWANCE;
+
+    assertThat(slow.find(List.of(zone("large.example.", LARGER), zone("x.example.", ENDLESS))))
+        .isEmpty();
   }
 
   @Test
