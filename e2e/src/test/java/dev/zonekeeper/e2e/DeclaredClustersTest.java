@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.zonekeeper.dns.TsigKey;
+import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -231,14 +233,58 @@ class DeclaredClustersTest {
         IntStream.range(0, 45_000)
             .mapToObj(i -> "pool A 10.0.%d.%d\n".formatted(i / 256, i % 256))
             .collect(Collectors.joining("", "$TTL 60\nwww A 192.0.2.1\nwww CNAME pool\n", ""));
-    operator.apply(
-        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {zone: \"%s\"}\n"
-            .formatted(zone, file.replace("\n", "\\n")),
-        zone(zone, "importFrom: {configMap: {name: %s, key: zone}}".formatted(zone)));
+    importFile(zone, file);
 
     operator.awaitEvent(zone, "NotAllImported", "pool.crowded.example. A");
     operator.awaitEvent(zone, "NotAllImported", "www.crowded.example. CNAME");
     member.awaitAnswer("www.crowded.example", "A", "192.0.2.1");
+  }
+
+  private void importFile(String zone, String file) {
+    operator.apply(
+        OperatorOnApi.zoneFile(zone, file),
+        zone(zone, "importFrom: {configMap: {name: %s, key: zone}}".formatted(zone)));
+  }
+
+  @Test
+  void a_large_file_comes_in_whole_also_what_needs_a_record_of_its_end() {
+    importFile(
+        "large",
+        IntStream.range(0, 6_000)
+            .mapToObj("n%05d TXT one\nn%<05d TXT two\nn%<05d TXT three\n"::formatted)
+            .collect(Collectors.joining("", "$TTL 60\n@ NS z\n", "z A 192.0.2.53\n")));
+
+    operator.awaitEvent("large", "Imported", "");
+    member.awaitAnswer("large.example", "NS", "z.large.example.");
+    for (String name : List.of("n00000", "n03332", "n03333", "n05999")) {
+      member.awaitAnswer(name + ".large.example", "TXT", "one", "three", "two");
+    }
+  }
+
+  @Test
+  void an_import_that_comes_late_leaves_what_clients_have_written() {
+    operator.apply(
+        zone("late", "soaRecord: {adminEmail: %s@example.net}".formatted("a".repeat(64))));
+    operator.awaitReason("DNSZone", "late", "Invalid");
+    operator.apply(manifest("UpdateKey", "late", "grants: [{zoneRef: late}]"));
+    operator.awaitReason("UpdateKey", "late", "Known");
+    var key = new UpdateKey(TsigKey.parse(operator.secret("late", "update.key")).getFirst());
+    List<Step> add = List.of(new Step.Add("www.late.example", 60, "A", "192.0.2.7"));
+    await()
+        .atMost(SOON)
+        .until(
+            () ->
+                UpdateClient.NSUPDATE_TCP
+                    .send(member.address(), "late.example", key, add)
+                    .printed(),
+            printed -> printed.contains("status: NOERROR"));
+
+    importFile("late", "$TTL 60\nwww A 192.0.2.1\nmail A 192.0.2.25\n");
+
+    operator.awaitReason("DNSZone", "late", "Served");
+    member.awaitAnswer("www.late.example", "A", "192.0.2.7");
+    member.awaitAnswer("mail.late.example", "A", "192.0.2.25");
+    operator.awaitEvent("late", "NotAllImported", "www.late.example. A");
   }
 
   @Test

@@ -303,6 +303,22 @@ class DeclaredRecordsTest {
   }
 
   @Test
+  void a_ds_record_of_somebody_else_stays_while_its_delegation_changes_and_goes_with_it() {
+    operator.apply(record("DNSRecordSet", "cut", "name: cut, type: NS, values: [a.test.]"));
+    operator.awaitReason("DNSRecordSet", "cut", "Published");
+    server.update("example.com", "add cut.example.com 60 DS 1 13 2 " + "ab".repeat(32));
+
+    operator.apply(record("DNSRecordSet", "cut", "name: cut, type: NS, values: [b.test.]"));
+
+    operator.awaitReason("DNSRecordSet", "cut", "Published");
+    assertThat(server.ask("cut.example.com", "DS")).hasSize(1);
+
+    operator.delete("DNSRecordSet", "cut");
+
+    awaitAnswer("cut.example.com", "DS");
+  }
+
+  @Test
   void what_others_write_stays_and_what_they_change_of_the_declared_is_put_right() {
     operator.apply(record("ARecord", "beside", "name: beside, ipv4Addresses: [192.0.2.1]"));
     operator.awaitReason("ARecord", "beside", "Published");

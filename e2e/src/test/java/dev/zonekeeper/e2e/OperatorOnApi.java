@@ -422,6 +422,12 @@ final class OperatorOnApi implements AutoCloseable {
                 .isEqualTo(reason));
   }
 
+  /** A ConfigMap that has this text as {@code zone}. */
+  static String zoneFile(String name, String text) {
+    return "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {zone: \"%s\"}\n"
+        .formatted(name, text.replace("\n", "\\n"));
+  }
+
   /** Waits for an event of a resource that has these words in it. */
   void awaitEvent(String name, String reason, String words) {
     await()

@@ -18,14 +18,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Master;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
@@ -43,50 +49,146 @@ final class ZoneImport {
 
   private static final Duration LATER = Duration.ofSeconds(30);
 
+  /** Records that are compared and sent together: that takes some kilobytes for each. */
+  private static final int OF_A_PART = 10_000;
+
   private final Clusters clusters;
   private final KubernetesClient client;
 
-  ZoneImport(Clusters clusters, KubernetesClient client) {
+  /** Few zones at a time: all records of each are in memory. */
+  private final Shares ofServers;
+
+  private final Shares ofFiles;
+
+  ZoneImport(Resources resources, Clusters clusters, KubernetesClient client) {
     this.clusters = clusters;
     this.client = client;
+    this.ofServers = new Shares(resources, 1);
+    this.ofFiles = new Shares(resources, 2, 1);
   }
 
   /**
-   * Brings it all.
+   * Record sets that are not in the zone.
    *
-   * @return what the server does not want of it
+   * @param some of them
+   * @param why for the first
+   */
+  record Missing(int count, List<SetKey> some, String why) {
+    private static Optional<Missing> of(SortedMap<SetKey, String> all) {
+      return Optional.ofNullable(all.firstEntry())
+          .map(first ->
+              new Missing(
+                  all.size(), all.keySet().stream().limit(SetKey.SOME).toList(), first.getValue()));
+    }
+
+    private Missing and(Missing more) {
+      return new Missing(
+          count + more.count, Stream.concat(some.stream(), more.some.stream()).toList(), why);
+    }
+  }
+
+  /**
+   * Brings it all. What the zone has already stays, but for its SOA record and its name servers.
+   *
    * @throws NotReady what it is to come from is not there, or cannot be read
    */
-  Map<SetKey, Refusal> bring(DnsZone zone, Name name, NameServer to)
-      throws NotReady, ServerFailure {
+  Optional<Missing> bring(DnsZone zone, Name name, NameServer to) throws NotReady, ServerFailure {
     DnsZoneSpec.Import from = zone.getSpec().importFrom();
     String namespace = zone.getMetadata().getNamespace();
-    List<Record> records = new ArrayList<>();
-    if (from.server() != null) {
-      transfer(namespace, from.server(), name, records);
-    } else {
-      read(namespace, from.configMap(), name, records);
-    }
-    List<Claim> claims = claims(name, records);
-    Declared declared = Declared.of(name, claims);
-    Optional<SOARecord> head = head(records, to.soa(name));
-    Map<SetKey, Refusal> refused = new HashMap<>();
+    SOARecord _ = to.soa(name); // nothing is read for a zone that is not served yet
+    Shares places = from.server() == null ? ofFiles : ofServers;
+    return places.with(
+        zone,
+        () -> {
+          List<Record> records = new ArrayList<>();
+          if (from.server() != null) {
+            transfer(namespace, from.server(), name, records);
+          } else {
+            read(namespace, from.configMap(), name, records);
+          }
+          return send(records, name, to);
+        });
+  }
+
+  private static Optional<Missing> send(List<Record> records, Name name, NameServer to)
+      throws ServerFailure {
+    Set<SetKey> replaced = nameServers(name, to);
+    Map<SetKey, Refusal> ofHead = Delivery.send(to, name, List.of(), head(records, to.soa(name)));
+    List<List<Record>> parts = parts(records, name);
+    List<Missing> missing = List.of();
     int before;
     do {
       // What is refused may be wanted when more is there: a mail server's address, for instance.
-      before = refused.isEmpty() ? Integer.MAX_VALUE : refused.size();
-      Difference left =
-          Difference.of(name, declared, Kept.NOTHING, _ -> true, to.copy(name, declared.names()));
-      refused.clear();
-      refused.putAll(left.inTheWay());
-      refused.putAll(Delivery.send(to, name, left.changes(), head));
-      head = Optional.empty();
-    } while (!refused.isEmpty() && refused.size() < before);
+      before = missing.isEmpty() ? Integer.MAX_VALUE : count(missing);
+      missing = new ArrayList<>();
+      for (Iterator<List<Record>> part = parts.iterator(); part.hasNext(); ) {
+        send(part.next(), name, to, replaced).ifPresentOrElse(missing::add, part::remove);
+      }
+    } while (!missing.isEmpty() && count(missing) < before);
+    return Stream.concat(Missing.of(inWords(ofHead)).stream(), missing.stream())
+        .reduce(Missing::and);
+  }
+
+  private static int count(List<Missing> missing) {
+    return missing.stream().mapToInt(Missing::count).sum();
+  }
+
+  private static Optional<Missing> send(
+      List<Record> part, Name name, NameServer to, Set<SetKey> replaced) throws ServerFailure {
+    List<Claim> claims = claims(part);
+    Declared declared = Declared.of(name, claims);
+    Difference left =
+        Difference.of(
+            name, declared, Kept.NOTHING, replaced::contains, to.copy(name, declared.names()));
+    SortedMap<SetKey, String> missing =
+        inWords(Delivery.send(to, name, left.changes(), Optional.empty()));
+    for (SetKey key : left.inTheWay().keySet()) {
+      missing.put(key, "the zone has other records there already, and they stay");
+    }
     for (Claim claim : claims) {
       Optional.ofNullable(declared.refused().get(claim.by()))
-          .ifPresent(why -> refused.put(claim.key(), why));
+          .ifPresent(why -> missing.put(claim.key(), why.message()));
     }
-    return refused;
+    return Missing.of(missing);
+  }
+
+  private static SortedMap<SetKey, String> inWords(Map<SetKey, Refusal> refused) {
+    SortedMap<SetKey, String> words = new TreeMap<>();
+    refused.forEach((key, why) -> words.put(key, why.message()));
+    return words;
+  }
+
+  /** What a zone is made with: its NS records, and the addresses of those servers. */
+  private static Set<SetKey> nameServers(Name name, NameServer at) throws ServerFailure {
+    Set<SetKey> sets = new HashSet<>(Set.of(new SetKey(name, Type.NS)));
+    at.transfer(
+        name,
+        record -> {
+          if (record instanceof NSRecord server && server.getName().equals(name)) {
+            sets.add(new SetKey(server.getTarget(), Type.A));
+            sets.add(new SetKey(server.getTarget(), Type.AAAA));
+          }
+        });
+    return sets;
+  }
+
+  /** The zone's data, with all records of a name in one part. */
+  private static List<List<Record>> parts(List<Record> records, Name name) {
+    List<Record> data =
+        records.stream()
+            .filter(one -> one.getType() != Type.SOA && !OF_SIGNATURES.contains(one.getType()))
+            .filter(one -> one.getName().subdomain(name))
+            .sorted(Comparator.comparing(Record::getName))
+            .toList();
+    List<List<Record>> parts = new ArrayList<>();
+    for (int from = 0; from < data.size(); from += parts.getLast().size()) {
+      int to = Math.min(from + OF_A_PART, data.size());
+      while (to < data.size() && data.get(to).getName().equals(data.get(to - 1).getName())) {
+        to++;
+      }
+      parts.add(data.subList(from, to));
+    }
+    return parts;
   }
 
   /** Only a server that answers is asked for all it has, and not for more than can be held. */
@@ -134,14 +236,11 @@ final class ZoneImport {
     }
   }
 
-  private static List<Claim> claims(Name name, List<Record> records) {
+  private static List<Claim> claims(List<Record> records) {
     Map<SetKey, List<Record>> sets = new LinkedHashMap<>();
     for (Record record : records) {
-      boolean isData = record.getType() != Type.SOA && !OF_SIGNATURES.contains(record.getType());
-      if (isData && record.getName().subdomain(name)) {
-        sets.computeIfAbsent(new SetKey(record.getName(), record.getType()), _ -> new ArrayList<>())
-            .add(record);
-      }
+      sets.computeIfAbsent(new SetKey(record.getName(), record.getType()), _ -> new ArrayList<>())
+          .add(record);
     }
     return sets.entrySet().stream()
         .map(set ->

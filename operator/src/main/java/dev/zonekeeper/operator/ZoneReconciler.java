@@ -4,6 +4,7 @@ import dev.zonekeeper.operator.Clusters.Target;
 import dev.zonekeeper.operator.Verdicts.Verdict;
 import dev.zonekeeper.operator.ZoneContent.Goal;
 import dev.zonekeeper.operator.ZoneContent.Outcome;
+import dev.zonekeeper.operator.ZoneImport.Missing;
 import dev.zonekeeper.operator.content.Declared;
 import dev.zonekeeper.operator.content.Kept;
 import dev.zonekeeper.operator.content.Refusal;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,6 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private static final Duration SOON = Duration.ofMillis(500);
   private static final Duration LATER = Duration.ofSeconds(5);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final int SOME = 5;
 
   /** Zones on clusters of ours that are worked on at once, with half as many of one namespace. */
   private static final int AT_A_TIME = 40;
@@ -66,9 +65,6 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
 
   /** Records that the server refuses are sent again by halves: thousands take minutes. */
   private final Shares ours;
-
-  /** One zone at a time: all of it is in memory. */
-  private final Shares importing;
 
   private final ZoneImport imports;
   private final Events events;
@@ -94,7 +90,6 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
     this.silence = silence;
     this.strangers = strangers;
     this.ours = new Shares(resources, AT_A_TIME, AT_A_TIME / 2);
-    this.importing = new Shares(resources, 1);
     this.imports = imports;
     this.events = events;
     this.statuses = new Statuses(events);
@@ -244,7 +239,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             true,
             "DriftRepaired",
             "somebody had changed what resources declare, and it was put right: "
-                + some(outcome.repaired()));
+                + SetKey.some(outcome.repaired(), outcome.repaired().size()));
       }
       UpdateControl<DnsZone> control =
           ready(
@@ -293,11 +288,6 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
                 by -> may.contains(by) || (by.equals(ZoneClaims.OF_ZONE) && key.type() == Type.NS));
   }
 
-  private static String some(Collection<SetKey> keys) {
-    return keys.stream().limit(SOME).map(SetKey::toString).collect(Collectors.joining(", "))
-        + (keys.size() > SOME ? " and %d more".formatted(keys.size() - SOME) : "");
-  }
-
   /** Into a zone that was made for it, and never again. */
   private Boolean importOnce(DnsZone zone, Name name, Target target, Context<DnsZone> context)
       throws NotReady, ServerFailure {
@@ -310,20 +300,18 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       throw new NotReady(
           "ImportFailed", "importFrom: the zone was there already, and stays what it is");
     }
-    Map<SetKey, Refusal> refused =
-        zone.getSpec().importFrom().server() == null
-            ? imports.bring(zone, name, target.server())
-            : importing.with(zone, () -> imports.bring(zone, name, target.server()));
+    Optional<Missing> missing = imports.bring(zone, name, target.server());
     note(zone, context, at(zone, target, true, kept(zone)));
-    if (refused.isEmpty()) {
+    if (missing.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
     } else {
       events.tell(
           zone,
           true,
           "NotAllImported",
-          "the server does not want %s: %s"
-              .formatted(some(refused.keySet()), refused.values().iterator().next().message()));
+          "left out: %s: %s"
+              .formatted(
+                  SetKey.some(missing.get().some(), missing.get().count()), missing.get().why()));
     }
     return true;
   }

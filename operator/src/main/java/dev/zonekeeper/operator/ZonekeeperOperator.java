@@ -105,7 +105,7 @@ public final class ZonekeeperOperator implements AutoCloseable {
             serials,
             silence,
             strangers,
-            new ZoneImport(clusters, client),
+            new ZoneImport(resources, clusters, client),
             events,
             clock));
     for (Class<? extends DnsRecord<?>> kind : Kinds.RECORDS) {

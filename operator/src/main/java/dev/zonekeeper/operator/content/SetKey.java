@@ -1,6 +1,8 @@
 package dev.zonekeeper.operator.content;
 
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
@@ -11,6 +13,9 @@ import org.xbill.DNS.Type;
  * @param name absolute
  */
 public record SetKey(Name name, int type) implements Comparable<SetKey> {
+  /** So many are named in a message. */
+  public static final int SOME = 5;
+
   private static final Comparator<SetKey> ORDER =
       Comparator.comparing(SetKey::name).thenComparingInt(SetKey::type);
 
@@ -24,6 +29,12 @@ public record SetKey(Name name, int type) implements Comparable<SetKey> {
       throw new IllegalArgumentException(
           "expected a name and a type such as \"www.example.com. A\", found \"" + text + "\"", e);
     }
+  }
+
+  /** For a message: the first of these, and how many more there are of so many in all. */
+  public static String some(List<SetKey> keys, int count) {
+    return keys.stream().limit(SOME).map(SetKey::toString).collect(Collectors.joining(", "))
+        + (count > SOME ? " and %d more".formatted(count - SOME) : "");
   }
 
   /** Whether a second record would take the place of the first (RFC 2181 10.1, RFC 6672 2.4). */
