@@ -240,6 +240,18 @@ class DeclaredClustersTest {
     member.awaitAnswer("www.crowded.example", "A", "192.0.2.1");
   }
 
+  @Test
+  void aliases_that_go_round_in_the_zone_above_keep_no_zone_from_being_made() {
+    operator.apply(
+        zone("round", ""),
+        manifest("CNAMERecord", "round", "zoneRef: round, name: '*', target: www.round.example."));
+    operator.awaitReason("CNAMERecord", "round", "Published");
+
+    operator.apply(zone("below.round", ""));
+
+    operator.awaitReason("DNSZone", "below.round", "Served");
+  }
+
   private void importFile(String zone, String file) {
     operator.apply(
         OperatorOnApi.zoneFile(zone, file),

@@ -82,7 +82,8 @@ public record NameServer(
         return soa;
       }
     }
-    if (answer.getRcode() == Rcode.SERVFAIL) {
+    // With records it is about aliases of a zone above, which go round in a circle or too far.
+    if (answer.getRcode() == Rcode.SERVFAIL && answer.getSection(Section.ANSWER).isEmpty()) {
       throw new ServerFailure(
           Reason.REFUSED,
           "%s cannot answer for zone %s now: SERVFAIL"
