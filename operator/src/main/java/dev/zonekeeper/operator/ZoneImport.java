@@ -44,9 +44,6 @@ final class ZoneImport {
       Set.of(
           Type.RRSIG, Type.NSEC, Type.NSEC3, Type.NSEC3PARAM, Type.DNSKEY, Type.CDS, Type.CDNSKEY);
 
-  /** Half a million small records. */
-  private static final long MOST_OCTETS = 128 << 20;
-
   private static final Duration LATER = Duration.ofSeconds(30);
 
   /** Records that are compared and sent together: that takes some kilobytes for each. */
@@ -198,12 +195,14 @@ final class ZoneImport {
     try {
       NameServer from = clusters.outside(namespace, server.address(), server.keySecret());
       var _ = from.soa(name);
-      Room room = new Room(MOST_OCTETS);
+      Room room = new Room(Room.LARGEST);
       from.transfer(
           name,
           record -> {
-            room.take(record);
-            records.add(record);
+            if (!OF_SIGNATURES.contains(record.getType())) {
+              room.take(record);
+              records.add(record);
+            }
           });
     } catch (ServerFailure failure) {
       throw new NotReady("ImportFailed", failure.getMessage(), LATER);

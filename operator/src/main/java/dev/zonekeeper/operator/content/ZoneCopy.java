@@ -18,7 +18,9 @@ import org.xbill.DNS.Type;
  * kept.
  */
 public final class ZoneCopy {
-  private static final long OF_A_ZONE = 1 << 20;
+  /** Enough for any one set that can be declared. */
+  private static final long OF_A_ZONE = 4 << 20;
+
   private static final long OF_A_NAME = 64 << 10;
 
   private final Set<Name> names;
@@ -29,7 +31,7 @@ public final class ZoneCopy {
   /** Of these names; the records are to come. */
   public ZoneCopy(Set<Name> names) {
     this.names = Copies.of(names);
-    this.room = new Room(OF_A_ZONE + OF_A_NAME * names.size());
+    this.room = new Room(Math.min(Room.LARGEST, OF_A_ZONE + OF_A_NAME * names.size()));
   }
 
   /** Takes a record of the zone. */
