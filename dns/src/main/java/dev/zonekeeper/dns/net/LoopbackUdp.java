@@ -5,6 +5,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -29,6 +30,9 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
    * key is called. One that is truncated cannot be had again without doing the update again.
    */
   private static final int LONGEST_NAME = 100;
+
+  /** Of a signed message with EDNS, whose answer has some 150 octets of options more. */
+  private static final int LARGEST_WITH_EDNS = 256;
 
   private static final int ANSWER_BUFFER = 65_535;
 
@@ -56,7 +60,7 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
   @Override
   public byte[] exchange(byte[] message, Duration timeout)
       throws NotSentException, OutcomeUnknownException, InterruptedException {
-    if (message.length <= LARGEST && message.length >= DnsHeader.LENGTH && !hasLongName(message)) {
+    if (isSmall(message)) {
       int id = DnsHeader.id(message);
       CompletableFuture<byte[]> answer = new CompletableFuture<>();
       for (int i = 0; i < lines.length; i++) {
@@ -94,6 +98,14 @@ public final class LoopbackUdp implements Exchanger, AutoCloseable {
     } catch (ExecutionException e) {
       throw new OutcomeUnknownException(to + ": " + e.getCause().getMessage(), e);
     }
+  }
+
+  private static boolean isSmall(byte[] message) {
+    if (message.length < DnsHeader.LENGTH || hasLongName(message)) {
+      return false;
+    }
+    int additional = ByteBuffer.wrap(message).getChar(DnsHeader.LENGTH - Character.BYTES);
+    return message.length <= (additional > 1 ? LARGEST_WITH_EDNS : LARGEST);
   }
 
   private static boolean hasLongName(byte[] message) {

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Update;
 
 class LoopbackUdpTest {
@@ -103,6 +106,19 @@ class LoopbackUdpTest {
     udp.exchange(update, LONG);
 
     assertThat(otherwise).containsExactly(update);
+  }
+
+  @Test
+  void andOneWithEdnsWhoseKeyHasALongName() throws Exception {
+    Update update = new Update(Name.fromString("example."));
+    update.addRecord(new OPTRecord(512, 0, 0), Section.ADDITIONAL);
+    Name key = Name.fromString(("k".repeat(60) + ".").repeat(4));
+    new TSIG(TSIG.HMAC_SHA256, key, new byte[32]).apply(update, null);
+    mayAnswer.release();
+
+    udp.exchange(update.toWire(), LONG);
+
+    assertThat(otherwise).containsExactly(update.toWire());
   }
 
   @Test
