@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
@@ -23,6 +25,9 @@ import org.xbill.DNS.Type;
 final class Delivery {
   /** When so many are refused and none is taken, it may not be for what they are. */
   private static final int ENOUGH = 12;
+
+  /** How often a new SOA record is sent. */
+  private static final int TRIES = 6;
 
   private final NameServer server;
   private final Name zone;
@@ -37,24 +42,56 @@ final class Delivery {
   /**
    * Sends them.
    *
-   * @return what was refused, which may be the SOA record
+   * @return what was refused
    * @throws ServerFailure nothing is taken at all, or nobody knows
    */
-  static Map<SetKey, Refusal> send(
-      NameServer server, Name zone, List<Change> changes, Optional<SOARecord> soa)
+  static Map<SetKey, Refusal> send(NameServer server, Name zone, List<Change> changes)
       throws ServerFailure {
     Delivery delivery = new Delivery(server, zone);
-    delivery.send(changes, soa);
+    delivery.send(changes);
     return delivery.refused;
   }
 
-  private void send(List<Change> changes, Optional<SOARecord> soa) throws ServerFailure {
-    for (Batch batch : Updates.of(zone, changes, soa)) {
-      Optional<ServerFailure> failure = send(batch);
+  /**
+   * Replaces the SOA record, but not a newer one than it was made of: a client may have changed
+   * another field. In a busy zone it is never the same, so the last try goes without that.
+   *
+   * @param next makes it of the one that is there, if there is to be another
+   * @return its key, if it was refused
+   * @throws ServerFailure nothing is taken at all, or nobody knows
+   */
+  static Map<SetKey, Refusal> sendHead(
+      NameServer server, Name zone, Function<SOARecord, Optional<SOARecord>> next)
+      throws ServerFailure {
+    Delivery delivery = new Delivery(server, zone);
+    for (int tries = 1; ; tries++) {
+      SOARecord seen = server.soa(zone);
+      boolean isLast = tries == TRIES;
+      Optional<Message> update =
+          next.apply(seen)
+              .map(head -> Updates.ofHead(head, isLast ? Optional.empty() : Optional.of(seen)));
+      Optional<ServerFailure> failure =
+          update.isEmpty() ? Optional.empty() : delivery.send(update.get());
+      if (failure.isEmpty()) {
+        return Map.of();
+      }
+      if (isLast || failure.get().reason() == Reason.FAILED) {
+        server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here
+      }
+      if (isLast) {
+        return Map.of(
+            new SetKey(zone, Type.SOA), new Refusal("Refused", failure.get().getMessage()));
+      }
+    }
+  }
+
+  private void send(List<Change> changes) throws ServerFailure {
+    for (Batch batch : Updates.of(zone, changes)) {
+      Optional<ServerFailure> failure = send(batch.message());
       if (failure.isPresent() && failure.get().reason() == Reason.FAILED) {
         // The lead may have changed just then.
         server.update(zone, Updates.ofNothing(zone)); // fails while it takes none
-        failure = names(batch.changes()).size() > 1 ? failure : send(batch);
+        failure = names(batch.changes()).size() > 1 ? failure : send(batch.message());
       }
       if (failure.isPresent()) {
         divide(batch.changes(), failure.get());
@@ -63,9 +100,9 @@ final class Delivery {
   }
 
   /** Returns why it was not taken, if that may be for what it is. */
-  private Optional<ServerFailure> send(Batch batch) throws ServerFailure {
+  private Optional<ServerFailure> send(Message update) throws ServerFailure {
     try {
-      server.update(zone, batch.message());
+      server.update(zone, update);
       isAnyTaken = true;
       return Optional.empty();
     } catch (ServerFailure failure) {
@@ -81,11 +118,6 @@ final class Delivery {
   }
 
   private void divide(List<Change> changes, ServerFailure failure) throws ServerFailure {
-    if (changes.isEmpty()) {
-      server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here
-      refused.put(new SetKey(zone, Type.SOA), new Refusal("Refused", failure.getMessage()));
-      return;
-    }
     if (!isAnyTaken && refused.size() >= ENOUGH) {
       server.update(zone, Updates.ofNothing(zone)); // fails if nothing is wanted from here
       isAnyTaken = true;
@@ -106,9 +138,5 @@ final class Delivery {
     } else {
       refused.put(changes.getFirst().key(), new Refusal("Refused", failure.getMessage()));
     }
-  }
-
-  private void send(List<Change> changes) throws ServerFailure {
-    send(changes, Optional.empty());
   }
 }

@@ -162,7 +162,7 @@ final class ZoneContent {
     dropped.retainAll(differ);
     List<Change> changes =
         difference.changes().stream().filter(one -> isWanted(one.key())).toList();
-    Optional<SOARecord> soa = head.filter(_ -> isWanted(ofHead));
+    boolean isHeadDue = head.isPresent() && isWanted(ofHead);
     Set<SetKey> next = new HashSet<>(declared.sets().keySet());
     next.removeAll(difference.inTheWay().keySet());
     Map<String, Set<SetKey>> nextParts = partsAfter(declared);
@@ -170,7 +170,7 @@ final class ZoneContent {
     declared.inDoubt().stream().filter(before::contains).forEach(next::add);
     List<SetKey> repaired = List.of();
     long serialNow = now.soa().getSerial();
-    if (!changes.isEmpty() || soa.isPresent()) {
+    if (!changes.isEmpty() || isHeadDue) {
       Kept both = kept.and(kept.next(next, declared, nextParts, _ -> false, now));
       if (!both.equals(kept)) {
         note.accept(both);
@@ -179,8 +179,11 @@ final class ZoneContent {
       copy = Optional.empty();
       serial = -1;
       refusedAt = refused.isEmpty() && dropped.isEmpty() ? System.nanoTime() : refusedAt;
+      if (isHeadDue) {
+        refused.putAll(Delivery.sendHead(at, zone, goal.head));
+      }
       unsure = changes.stream().filter(one -> !one.isOwn()).toList();
-      refused.putAll(Delivery.send(at, zone, changes, soa));
+      refused.putAll(Delivery.send(at, zone, changes));
       unsure = List.of();
       serialNow = at.soa(zone).getSerial();
       toldAt = 0;

@@ -110,7 +110,7 @@ final class ZoneImport {
   private static Optional<Missing> send(List<Record> records, Name name, NameServer to)
       throws ServerFailure {
     Set<SetKey> replaced = nameServers(name, to);
-    Map<SetKey, Refusal> ofHead = Delivery.send(to, name, List.of(), head(records, to.soa(name)));
+    Map<SetKey, Refusal> ofHead = Delivery.sendHead(to, name, now -> head(records, now));
     List<List<Record>> parts = parts(records, name);
     List<Missing> missing = List.of();
     int before;
@@ -137,8 +137,7 @@ final class ZoneImport {
     Difference left =
         Difference.of(
             name, declared, Kept.NOTHING, replaced::contains, to.copy(name, declared.names()));
-    SortedMap<SetKey, String> missing =
-        inWords(Delivery.send(to, name, left.changes(), Optional.empty()));
+    SortedMap<SetKey, String> missing = inWords(Delivery.send(to, name, left.changes()));
     for (SetKey key : left.inTheWay().keySet()) {
       missing.put(key, "the zone has other records there already, and they stay");
     }

@@ -58,8 +58,7 @@ class DeliveryTest {
       return Delivery.send(
           new NameServer(at, Optional.empty()),
           ZONE,
-          List.of(new Change(WWW.key(), Optional.empty(), Optional.of(set), true)),
-          Optional.empty());
+          List.of(new Change(WWW.key(), Optional.empty(), Optional.of(set), true)));
     }
   }
 

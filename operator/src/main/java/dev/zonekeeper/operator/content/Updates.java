@@ -40,7 +40,7 @@ public final class Updates {
   private Update update;
   private int size;
 
-  /** One message, and the changes that it makes; none if it is about the SOA record. */
+  /** One message, and the changes that it makes. */
   public record Batch(Message message, List<Change> changes) {}
 
   private Updates(Name zone) {
@@ -48,11 +48,9 @@ public final class Updates {
     this.update = new Update(zone);
   }
 
-  /** All changes of a name are in one message, and a new SOA record in one of its own. */
-  public static List<Batch> of(Name zone, List<Change> changes, Optional<SOARecord> soa) {
+  /** All changes of a name are in one message. */
+  public static List<Batch> of(Name zone, List<Change> changes) {
     Updates updates = new Updates(zone);
-    soa.ifPresent(updates::add);
-    updates.end();
     Map<Name, Integer> coming = new HashMap<>();
     for (Change change : changes) {
       int octets =
@@ -71,6 +69,18 @@ public final class Updates {
     }
     updates.end();
     return updates.batches;
+  }
+
+  /**
+   * One with a new SOA record.
+   *
+   * @param ifStill the one that must be there, with its serial (RFC 2136 2.4.2)
+   */
+  public static Message ofHead(SOARecord next, Optional<SOARecord> ifStill) {
+    Update update = new Update(next.getName());
+    ifStill.ifPresent(seen -> update.present(withTtl(seen, 0)));
+    update.add(next);
+    return update;
   }
 
   /** One that changes nothing: it deletes one record, whose data it has drawn by lot. */
