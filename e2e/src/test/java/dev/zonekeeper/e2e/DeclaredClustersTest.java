@@ -274,6 +274,24 @@ class DeclaredClustersTest {
   }
 
   @Test
+  void an_import_of_which_too_much_is_refused_ends_and_says_so() {
+    importFile(
+        "refused",
+        IntStream.range(0, 40_000)
+            .mapToObj("a_%05d A 192.0.2.1\n"::formatted)
+            .collect(Collectors.joining("", "$TTL 60\n", "")));
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() ->
+            assertThat(operator.message("DNSZone", "refused"))
+                .contains("more than 1000 record sets", "a_00000.refused.example. A", "REFUSED"));
+    operator.awaitReason("DNSZone", "refused", "ImportFailed");
+    operator.delete("DNSZone", "refused");
+    operator.awaitGone("DNSZone", "refused");
+  }
+
+  @Test
   void an_import_that_comes_late_leaves_what_clients_have_written() {
     operator.apply(
         zone("late", "soaRecord: {adminEmail: %s@example.net}".formatted("a".repeat(64))));

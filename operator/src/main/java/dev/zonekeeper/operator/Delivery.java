@@ -32,9 +32,11 @@ final class Delivery {
   private final NameServer server;
   private final Name zone;
   private final Map<SetKey, Refusal> refused = new HashMap<>();
+  private final int mostRefused;
   private boolean isAnyTaken;
 
-  private Delivery(NameServer server, Name zone) {
+  private Delivery(NameServer server, Name zone, int mostRefused) {
+    this.mostRefused = mostRefused;
     this.server = server;
     this.zone = zone;
   }
@@ -47,7 +49,13 @@ final class Delivery {
    */
   static Map<SetKey, Refusal> send(NameServer server, Name zone, List<Change> changes)
       throws ServerFailure {
-    Delivery delivery = new Delivery(server, zone);
+    return send(server, zone, changes, Integer.MAX_VALUE);
+  }
+
+  /** The same, but the rest is not sent once more than so many were refused. */
+  static Map<SetKey, Refusal> send(
+      NameServer server, Name zone, List<Change> changes, int mostRefused) throws ServerFailure {
+    Delivery delivery = new Delivery(server, zone, mostRefused);
     delivery.send(changes);
     return delivery.refused;
   }
@@ -63,7 +71,7 @@ final class Delivery {
   static Map<SetKey, Refusal> sendHead(
       NameServer server, Name zone, Function<SOARecord, Optional<SOARecord>> next)
       throws ServerFailure {
-    Delivery delivery = new Delivery(server, zone);
+    Delivery delivery = new Delivery(server, zone, 1);
     for (int tries = 1; ; tries++) {
       SOARecord seen = server.soa(zone);
       boolean isLast = tries == TRIES;
@@ -87,6 +95,9 @@ final class Delivery {
 
   private void send(List<Change> changes) throws ServerFailure {
     for (Batch batch : Updates.of(zone, changes)) {
+      if (refused.size() > mostRefused) {
+        return;
+      }
       Optional<ServerFailure> failure = send(batch.message());
       if (failure.isPresent() && failure.get().reason() == Reason.FAILED) {
         // The lead may have changed just then.

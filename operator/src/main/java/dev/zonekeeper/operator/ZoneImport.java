@@ -49,6 +49,12 @@ final class ZoneImport {
   /** Records that are compared and sent together: that takes some kilobytes for each. */
   private static final int OF_A_PART = 10_000;
 
+  /**
+   * Record sets that may be left out: each that is refused takes updates of its own, and others
+   * wait.
+   */
+  private static final int MOST_MISSING = 1_000;
+
   private final Clusters clusters;
   private final KubernetesClient client;
 
@@ -108,7 +114,7 @@ final class ZoneImport {
   }
 
   private static Optional<Missing> send(List<Record> records, Name name, NameServer to)
-      throws ServerFailure {
+      throws NotReady, ServerFailure {
     Set<SetKey> replaced = nameServers(name, to);
     Map<SetKey, Refusal> ofHead = Delivery.sendHead(to, name, now -> head(records, now));
     List<List<Record>> parts = parts(records, name);
@@ -120,6 +126,14 @@ final class ZoneImport {
       missing = new ArrayList<>();
       for (Iterator<List<Record>> part = parts.iterator(); part.hasNext(); ) {
         send(part.next(), name, to, replaced).ifPresentOrElse(missing::add, part::remove);
+        if (count(missing) > MOST_MISSING) {
+          throw new NotReady(
+              "ImportFailed",
+              "more than %d record sets would be left out, such as %s: %s"
+                  .formatted(
+                      MOST_MISSING, missing.getFirst().some.getFirst(), missing.getFirst().why),
+              NotReady.LONG);
+        }
       }
     } while (!missing.isEmpty() && count(missing) < before);
     return Stream.concat(Missing.of(inWords(ofHead)).stream(), missing.stream())
@@ -137,7 +151,8 @@ final class ZoneImport {
     Difference left =
         Difference.of(
             name, declared, Kept.NOTHING, replaced::contains, to.copy(name, declared.names()));
-    SortedMap<SetKey, String> missing = inWords(Delivery.send(to, name, left.changes()));
+    SortedMap<SetKey, String> missing =
+        inWords(Delivery.send(to, name, left.changes(), MOST_MISSING));
     for (SetKey key : left.inTheWay().keySet()) {
       missing.put(key, "the zone has other records there already, and they stay");
     }
