@@ -385,7 +385,11 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
             whole.putArray("keys");
           });
       await("the last one has read it").until(() -> !Files.readString(lastGood).contains(zone));
-      String without = Files.readString(lastGood);
+      // The copy comes first. Stopped right after it, a member would count the zone as gone unseen.
+      String without = Files.readString(lastGood) + "\n";
+      Files.writeString(file, without);
+      await("it is done with it, and reads the next")
+          .until(() -> Files.readString(lastGood).equals(without));
       cluster.kill(late, What.AGENT, Signal.STOP);
       Files.writeString(file, with);
       others.forEach(cluster::start);
@@ -402,7 +406,9 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
       await()
           .atMost(LocalCluster.HEALING)
-          .until(() -> !cluster.logs().mentions(late, "no zone is removed while").isEmpty());
+          .untilAsserted(() ->
+              assertThat(cluster.logs().mentions(late, "Wishes"))
+                  .anyMatch(line -> line.contains("no zone is removed while")));
       assertThat(atTheLeader("kept")).containsExactly(ADDRESS);
     }
   }
