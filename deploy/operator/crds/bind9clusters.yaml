@@ -809,6 +809,8 @@ spec:
             x-kubernetes-validations:
             - message: "external: cannot be added or taken away; make another resource"
               rule: has(self.external) == (has(oldSelf.external))
+            - message: "nodePort: the Services of primary and secondary cannot have the same"
+              rule: self.?primary.?service.?nodePort.orValue(-1) != self.?secondary.?service.?nodePort.orValue(-2) || self.?primary.?service.?type.orValue('ClusterIP') == 'ClusterIP' || self.?secondary.?service.?type.orValue('ClusterIP') == 'ClusterIP'
           status:
             properties:
               conditions:

@@ -12,6 +12,8 @@ import dev.zonekeeper.kubernetes.ApiServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -337,6 +339,28 @@ class DeclaredClustersTest {
     member.awaitAnswer("laptop.moved.example", "A", "192.0.2.7");
     assertThat(member.dig("laptop.moved.example", "APL")).isEqualTo("2:::ffff:0.0.0.0/96");
     member.awaitAnswer("moved.example", "NS", "ns.moved.example.");
+  }
+
+  @Test
+  void a_zone_that_waits_for_the_import_of_another_says_so() throws IOException {
+    List<String> zones = IntStream.range(0, 6).mapToObj(i -> "queued-" + i).toList();
+    try (var silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      String from =
+          "importFrom: {server: {address: '127.0.0.1:%d'}}".formatted(silent.getLocalPort());
+
+      zones.forEach(name -> operator.apply(zone(name, from)));
+
+      await()
+          .atMost(SOON)
+          .untilAsserted(() ->
+              assertThat(zones)
+                  .extracting(name ->
+                      operator.get("DNSZone", name).at("/status/conditions/0/reason").asText())
+                  .contains("Waiting"));
+    } finally {
+      zones.forEach(name -> operator.delete("DNSZone", name));
+    }
+    zones.forEach(name -> operator.awaitGone("DNSZone", name));
   }
 
   @Test

@@ -104,6 +104,44 @@ class DeclaredKeysTest {
   }
 
   @Test
+  void a_key_may_have_the_longest_name_that_dns_has_room_for() {
+    String name = ("k".repeat(63) + ".").repeat(3) + "k".repeat(56);
+
+    awaitAdding(key(name, "grants: [{zoneRef: example, names: [longest]}]"), "longest", DONE);
+
+    operator.client().secrets().inNamespace("keys").withName(name).delete();
+    await("its Secret is back")
+        .atMost(SOON)
+        .until(() -> operator.client().secrets().inNamespace("keys").withName(name).get() != null);
+  }
+
+  @Test
+  void a_key_whose_secret_the_api_server_refuses_says_why() {
+    String grants = "grants: [{zoneRef: example, names: [fixed]}]";
+    var _ = key("fixed", grants);
+    var secret = operator.client().secrets().inNamespace("keys").withName("fixed");
+    var _ = secret.edit(was -> was.edit().withImmutable(true).build());
+
+    operator.apply(manifest("UpdateKey", "fixed", grants + ", client: certbot"));
+
+    operator.awaitReason("UpdateKey", "fixed", "Refused");
+    assertThat(operator.message("UpdateKey", "fixed")).contains("Secret", "immutable");
+    secret.delete();
+    operator.awaitReason("UpdateKey", "fixed", "Known");
+  }
+
+  @Test
+  void a_key_whose_name_is_none_in_dns_says_so_and_can_be_deleted() {
+    String name = "k".repeat(64);
+
+    operator.apply(manifest("UpdateKey", name, "grants: [{zoneRef: example}]"));
+
+    operator.awaitReason("UpdateKey", name, "Invalid");
+    operator.delete("UpdateKey", name);
+    operator.awaitGone("UpdateKey", name);
+  }
+
+  @Test
   void a_key_changes_what_its_grants_name_and_nothing_else() {
     String grant = "grants: [{zoneRef: example, subdomains: [%s], types: [A]}]";
 

@@ -43,6 +43,8 @@ class DeclaredRecordsTest {
             folder,
             ZONE,
             "2.0.192.in-addr.arpa",
+            "100.51.198.in-addr.arpa",
+            "8.b.d.0.1.0.0.2.ip6.arpa",
             "still.example",
             "headed.example",
             "glued.example",
@@ -678,6 +680,62 @@ class DeclaredRecordsTest {
     awaitAnswer("77.2.0.192.in-addr.arpa", "PTR", "back.example.com.");
     operator.delete("ARecord", "back");
     awaitAnswer("77.2.0.192.in-addr.arpa", "PTR");
+  }
+
+  @Test
+  void an_address_that_leads_back_to_somebody_elses_name_says_so_as_long_as_it_does() {
+    String reverse = "100.51.198.in-addr.arpa";
+    String theirs = "7.%s 60 PTR theirs.example.".formatted(reverse);
+    server.update(reverse, "add " + theirs, "add 8.%s 60 PTR theirs.example.".formatted(reverse));
+    operator.apply(
+        OperatorOnApi.manifest(
+            "DNSZone", "taken", "zoneName: %s, clusterRef: elsewhere".formatted(reverse)),
+        record("ARecord", "seven", "name: seven, ipv4Addresses: [198.51.100.7], ptr: true"),
+        record("ARecord", "eight", "name: eight, ipv4Addresses: [198.51.100.8], ptr: true"));
+
+    operator.awaitReason("ARecord", "seven", "NameInUse");
+    operator.awaitReason("ARecord", "eight", "NameInUse");
+    assertThat(operator.message("ARecord", "seven")).startsWith("ptr: ").contains("7." + reverse);
+    awaitAnswer("seven.example.com", "A", "198.51.100.7");
+    awaitAnswer("7." + reverse, "PTR", "theirs.example.");
+
+    server.update(reverse, "delete " + theirs);
+    operator.awaitReason("ARecord", "seven", "Published");
+    awaitAnswer("7." + reverse, "PTR", "seven.example.com.");
+
+    operator.delete("DNSZone", "taken");
+    operator.awaitReason("ARecord", "eight", "Published");
+  }
+
+  /** Each address has a name of 72 characters there, and the zone's status names them all. */
+  @Test
+  void a_zone_whose_status_would_be_too_large_says_so_and_goes_on_with_less() {
+    String reverse = "8.b.d.0.1.0.0.2.ip6.arpa";
+    List<String> many = IntStream.range(0, 170).mapToObj(i -> "many-" + i).toList();
+    for (String name : many) {
+      String addresses =
+          IntStream.range(0, 100)
+              .mapToObj(i -> "'2001:db8:%x::%x'".formatted(many.indexOf(name), i))
+              .collect(Collectors.joining(", "));
+      operator.apply(
+          record(
+              "AAAARecord",
+              name,
+              "name: %s, ptr: true, ipv6Addresses: [%s]".formatted(name, addresses)));
+    }
+    operator.awaitReason("AAAARecord", many.getLast(), "Published");
+
+    operator.apply(
+        OperatorOnApi.manifest(
+            "DNSZone", "wide", "zoneName: %s, clusterRef: elsewhere".formatted(reverse)));
+
+    operator.awaitReason("DNSZone", "wide", "Invalid");
+    assertThat(operator.message("DNSZone", "wide")).contains("17000 record sets");
+    operator.stop();
+    many.stream().skip(1).forEach(name -> operator.delete("AAAARecord", name));
+    operator.start();
+    operator.awaitReason("DNSZone", "wide", "Served");
+    awaitAnswer("0.".repeat(24) + reverse, "PTR", "many-0.example.com.");
   }
 
   @Test

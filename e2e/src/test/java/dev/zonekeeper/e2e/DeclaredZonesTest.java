@@ -267,6 +267,7 @@ class DeclaredZonesTest {
           UpdateKey      | grants: [{zoneRef: a, types: ['ANY; };']}]               | types
           UpdateKey      | grants: [{zoneRef: a, names: ['x. ANY; grant y']}]       | names
           Bind9Cluster   | timing: {heartbeatMillis: 50}                            | heartbeatMillis
+          Bind9Cluster   | primary: {service: {type: NodePort, nodePort: 30053}}, secondary: {service: {type: LoadBalancer, nodePort: 30053}} | nodePort: the Services
           """)
   void an_evil_value_is_refused_with_the_name_of_its_field(String kind, String spec, String words) {
     assertThat(operator.refusal(manifest(kind, "evil", spec))).contains(words);

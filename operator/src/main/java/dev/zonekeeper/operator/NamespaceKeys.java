@@ -14,7 +14,7 @@ final class NamespaceKeys {
   /** Of the cluster's ConfigMap, which has 1 MiB for all. */
   private static final int SHARE = 64 << 10;
 
-  /** What a key takes there without its rules, and a rule without its words; about. */
+  /** What a key takes there without its name and its rules, and a rule without its words; about. */
   private static final int OF_A_KEY = 200;
 
   private static final int OF_A_RULE = 60;
@@ -69,14 +69,15 @@ final class NamespaceKeys {
   void checkShare(List<ClusterFile.Grant> grants) throws NotReady {
     long others = 0;
     long before = 0;
+    String own = resource.getMetadata().getName();
     for (Additions.Key key : all) {
       if (Rotation.isOf(resource, name(key))) {
-        before = Math.max(before, octets(key.grants()));
+        before = Math.max(before, octets(own, key.grants()));
       } else {
-        others += octets(key.grants());
+        others += octets(name(key), key.grants());
       }
     }
-    long asked = octets(grants);
+    long asked = octets(own, grants);
     if (asked > before && others + asked > SHARE) {
       throw new NotReady(
           "TooManyRights",
@@ -85,8 +86,10 @@ final class NamespaceKeys {
     }
   }
 
-  private static long octets(List<ClusterFile.Grant> grants) {
+  /** The name stands there twice: it is in that of the key's file. */
+  private static long octets(String name, List<ClusterFile.Grant> grants) {
     return OF_A_KEY
+        + 2L * name.length()
         + grants.stream()
             .mapToLong(grant -> OF_A_RULE + grant.zone().length() + grant.rule().length())
             .sum();

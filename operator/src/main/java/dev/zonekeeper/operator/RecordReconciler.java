@@ -42,20 +42,7 @@ final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
   /** Those that take it, and reverse zones, whose records come from the addresses of others. */
   private void tellZones(R record) {
     Selection.zones(record, resources).forEach(resources::ring);
-    if (record.getSpec().reverse()) {
-      resources
-          .in(record.getMetadata().getNamespace(), DnsZone.class)
-          .filter(RecordReconciler::isReverse)
-          .forEach(resources::ring);
-    }
-  }
-
-  private static boolean isReverse(DnsZone zone) {
-    try {
-      return ZoneClaims.isReverse(ZoneClaims.name(zone));
-    } catch (IllegalArgumentException noName) {
-      return false;
-    }
+    Selection.reverseZones(record, resources).forEach(resources::ring);
   }
 
   @Override
@@ -91,6 +78,8 @@ final class RecordReconciler<R extends DnsRecord<?>> implements Reconciler<R> {
       }
       all.add(one.get());
     }
+    Selection.reverseZones(record, resources)
+        .forEach(zone -> verdicts.on(record, zone).ifPresent(all::add));
     Verdict worst = all.stream().filter(one -> !one.ready()).findFirst().orElse(all.getFirst());
     String names =
         zones.stream().map(zone -> zone.getSpec().zoneName()).collect(Collectors.joining(", "));

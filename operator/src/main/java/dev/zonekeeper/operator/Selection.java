@@ -3,6 +3,7 @@ package dev.zonekeeper.operator;
 import dev.zonekeeper.operator.resource.Bind9Instance;
 import dev.zonekeeper.operator.resource.DnsRecord;
 import dev.zonekeeper.operator.resource.DnsZone;
+import dev.zonekeeper.operator.resource.Kinds;
 import dev.zonekeeper.operator.resource.Selected;
 import dev.zonekeeper.operator.resource.Selectors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -69,6 +70,21 @@ final class Selection {
             resources
                 .by(BY_ZONE, key(namespace(zone), null), kind)
                 .filter(record -> takes(zone, record)));
+  }
+
+  /** The records of a namespace whose addresses shall lead back to their names. */
+  static List<DnsRecord<?>> leadingBack(String namespace, Resources resources) {
+    return Kinds.RECORDS.stream()
+        .<DnsRecord<?>>flatMap(kind -> resources.in(namespace, kind))
+        .filter(record -> record.getSpec().reverse())
+        .toList();
+  }
+
+  /** The zones in which a record's addresses may lead back to its name. */
+  static Stream<DnsZone> reverseZones(DnsRecord<?> record, Resources resources) {
+    return record.getSpec().reverse()
+        ? resources.in(namespace(record), DnsZone.class).filter(ZoneClaims::isReverse)
+        : Stream.empty();
   }
 
   /** The zones that take the record. */

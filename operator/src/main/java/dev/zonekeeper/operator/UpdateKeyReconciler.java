@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
@@ -53,6 +54,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
 
   /** Keys wait for each other, and for the one Secret of their cluster. */
   private static final int AT_A_TIME = 12;
+
+  /** Forbidden and Unprocessable Content (RFC 9110 15.5.4, 15.5.21). */
+  private static final Set<Integer> REFUSALS = Set.of(403, 422);
+
+  private static final Duration AGAIN = Duration.ofSeconds(10);
 
   private final Resources resources;
   private final Shares threads;
@@ -118,6 +124,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
       return notReady(key, "Invalid", wrong.getMessage(), NotReady.LONG);
     } catch (IOException away) {
       return notReady(key, "ClusterUnreachable", away.getMessage(), SOON);
+    } catch (KubernetesClientException no) { // of its Secret: by a quota, for instance
+      if (!REFUSALS.contains(no.getCode())) {
+        throw no;
+      }
+      return notReady(key, "Refused", no.getStatus().getMessage(), AGAIN);
     }
   }
 
@@ -445,7 +456,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     client
         .secrets()
         .inNamespace(key.getMetadata().getNamespace())
-        .withLabel(OF_KEY, key.getMetadata().getName())
+        .withLabel(OF_KEY, Labelled.value(key))
         .list()
         .getItems()
         .stream()
@@ -473,7 +484,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
                     .withNewMetadata()
                     .withName(name)
                     .withNamespace(namespace)
-                    .addToLabels(OF_KEY, key.getMetadata().getName())
+                    .addToLabels(OF_KEY, Labelled.value(key))
                     .withOwnerReferences(
                         new OwnerReferenceBuilder()
                             .withApiVersion(key.getApiVersion())

@@ -28,12 +28,14 @@ import org.xbill.DNS.Type;
  * All that the resources of a namespace declare for a zone.
  *
  * @param records those of the zone, the oldest first
+ * @param addresses the records whose addresses may lead back to their names in this zone
  * @param claims the zone's own, then the records', then those of addresses that lead back to names
  * @param unreadable why a record declares nothing, by its {@linkplain #by name}
  * @param unclear what leads back to a name that cannot be read
  */
 record ZoneClaims(
     List<DnsRecord<?>> records,
+    List<DnsRecord<?>> addresses,
     List<Claim> claims,
     Map<String, Refusal> unreadable,
     Set<SetKey> unclear) {
@@ -77,6 +79,15 @@ record ZoneClaims(
     return REVERSE.stream().anyMatch(zone::subdomain);
   }
 
+  /** The same of a resource; not of one whose name is none. */
+  static boolean isReverse(DnsZone zone) {
+    try {
+      return isReverse(name(zone));
+    } catch (IllegalArgumentException noName) {
+      return false;
+    }
+  }
+
   /**
    * Collects them.
    *
@@ -97,16 +108,14 @@ record ZoneClaims(
       zone.getSpec().nameServers().forEach(collector::add);
     }
     records.forEach(collector::add);
+    List<DnsRecord<?>> addresses = List.of();
     if (isReverse(name)) {
       List<DnsZone> forward = resources.in(namespace, DnsZone.class).toList();
-      for (Class<? extends DnsRecord<?>> kind : Kinds.RECORDS) {
-        resources
-            .in(namespace, kind)
-            .filter(one -> one.getSpec().reverse())
-            .forEach(one -> collector.addReverse(one, forward));
-      }
+      addresses = Selection.leadingBack(namespace, resources);
+      addresses.forEach(one -> collector.addReverse(one, forward));
     }
-    return new ZoneClaims(records, collector.claims, collector.unreadable, collector.unclear);
+    return new ZoneClaims(
+        records, addresses, collector.claims, collector.unreadable, collector.unclear);
   }
 
   private static int ttl(DnsZone zone) {

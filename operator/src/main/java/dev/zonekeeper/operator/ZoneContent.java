@@ -142,6 +142,7 @@ final class ZoneContent {
    *
    * @param note writes down what is going to be kept, before the first of it is in the zone: else
    *     nobody would know whose it is, should this process end now
+   * @throws IllegalArgumentException that is too much to be written down; nothing has changed
    */
   Outcome bring(NameServer at, Goal goal, Consumer<Kept> note) throws ServerFailure {
     server = at;
@@ -173,6 +174,7 @@ final class ZoneContent {
     if (!changes.isEmpty() || isHeadDue) {
       Kept both = kept.and(kept.next(next, declared, nextParts, _ -> false, now));
       if (!both.equals(kept)) {
+        both.checkSize();
         note.accept(both);
         kept = both;
       }

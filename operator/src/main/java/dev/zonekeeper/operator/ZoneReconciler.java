@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,13 +104,17 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   }
 
   /**
-   * Records that it takes, or took; keys and instances, which may be for it; reverse zones, whose
-   * records come from its names; and zones at or below its name, which it may keep out.
+   * Records that it takes, or took, also to lead back to them; keys and instances, which may be for
+   * it; reverse zones, whose records come from its names; and zones at or below its name, which it
+   * may keep out.
    */
   private void tellOthers(DnsZone zone) {
     String namespace = zone.getMetadata().getNamespace();
     for (Class<? extends DnsRecord<?>> kind : Kinds.RECORDS) {
       Selection.records(zone, kind, resources).forEach(resources::ring);
+    }
+    if (ZoneClaims.isReverse(zone)) {
+      Selection.leadingBack(namespace, resources).forEach(resources::ring);
     }
     resources.in(namespace, UpdateKey.class).forEach(resources::ring);
     resources.all(Bind9Instance.class).forEach(resources::ring);
@@ -128,12 +133,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   }
 
   private static boolean isReverseOf(String namespace, DnsZone zone) {
-    try {
-      return namespace.equals(zone.getMetadata().getNamespace())
-          && ZoneClaims.isReverse(ZoneClaims.name(zone));
-    } catch (IllegalArgumentException noName) {
-      return false;
-    }
+    return namespace.equals(zone.getMetadata().getNamespace()) && ZoneClaims.isReverse(zone);
   }
 
   /** Not by the other's status: that may be on its way to the API server. */
@@ -155,7 +155,8 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
           clusters.isOfStranger(zone, clusters.placeOf(zone, ZoneClaims.name(zone)));
       return (isOfStranger ? strangers : ours).with(zone, () -> bring(zone, context));
     } catch (NotReady no) {
-      if (no.reason().equals(Shares.WAITING)) {
+      // Others wait for moments, and a thousand of them would say so at each start.
+      if (no.reason().equals(Shares.WAITING) && !isToBeImported(zone)) {
         return UpdateControl.<DnsZone>noUpdate().rescheduleAfter(no.pause());
       }
       return notReady(zone, no.reason(), no.getMessage(), no.pause());
@@ -288,12 +289,16 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
                 by -> may.contains(by) || (by.equals(ZoneClaims.OF_ZONE) && key.type() == Type.NS));
   }
 
+  private static boolean isToBeImported(DnsZone zone) {
+    return zone.getSpec().importFrom() != null
+        && status(zone).imported() == null
+        && status(zone).serial() == null;
+  }
+
   /** Into a zone that was made for it, and never again. */
   private Boolean importOnce(DnsZone zone, Name name, Target target, Context<DnsZone> context)
       throws NotReady, ServerFailure {
-    if (zone.getSpec().importFrom() == null
-        || status(zone).imported() != null
-        || status(zone).serial() != null) {
+    if (!isToBeImported(zone)) {
       return status(zone).imported();
     }
     if (!target.isMade()) {
@@ -379,7 +384,23 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
               ? new Verdict(record, true, "Published", "it is in the zone")
               : new Verdict(record, false, no.reason(), no.message()));
     }
+    // Of those of other zones only what is wrong: they are not to wait for every reverse zone.
+    for (DnsRecord<?> record : claims.addresses()) {
+      Refusal no = refused.get(ZoneClaims.by(record));
+      if (no != null) {
+        all.putIfAbsent(
+            record.getMetadata().getUid(),
+            new Verdict(record, false, no.reason(), "ptr: " + no.message()));
+      }
+    }
+    List<DnsRecord<?>> withNews =
+        claims.addresses().stream()
+            .filter(record ->
+                !Objects.equals(
+                    verdicts.on(record, zone).orElse(null), all.get(record.getMetadata().getUid())))
+            .toList();
     say(zone, claims.records(), all);
+    withNews.forEach(resources::ring);
   }
 
   private void say(DnsZone zone, List<DnsRecord<?>> records, Map<String, Verdict> all) {

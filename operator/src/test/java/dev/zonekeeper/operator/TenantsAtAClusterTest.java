@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What one namespace can take of what others need. */
@@ -113,6 +114,16 @@ final class TenantsAtAClusterTest {
         .hasMessageContaining("may take 64");
     new NamespaceKeys(resource("shop", "b"), keys).checkShare(rules(699));
     new NamespaceKeys(resource("guest", "c"), keys).checkShare(rules(700));
+  }
+
+  @Test
+  void long_names_of_keys_count_towards_the_share() {
+    String name = ("k".repeat(60) + ".").repeat(4);
+    List<Additions.Key> keys =
+        IntStream.range(0, 130).mapToObj(i -> key(name + i + ".shop", BY_THE_OPERATOR, 1)).toList();
+
+    assertThatThrownBy(() -> new NamespaceKeys(resource("shop", "c"), keys).checkShare(rules(1)))
+        .hasMessageContaining("may take 64");
   }
 
   @Test

@@ -29,6 +29,9 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   /** 48 bits. */
   private static final int DIGEST_LENGTH = 8;
 
+  /** Of the 1.5 MiB that etcd takes for the whole resource in whose status it is. */
+  private static final int MOST_OCTETS = 1_400_000;
+
   public Kept {
     sets = Copies.of(sets);
     digests = digests.map(Set::copyOf);
@@ -56,6 +59,22 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   /** Apart by spaces; null if they are not known. */
   public String digestsInWords() {
     return digests.map(all -> all.stream().sorted().collect(Collectors.joining(" "))).orElse(null);
+  }
+
+  /**
+   * Sees to it that it can be written down.
+   *
+   * @throws IllegalArgumentException it is too large for that
+   */
+  public void checkSize() {
+    long octets =
+        sets.stream().mapToLong(key -> key.toString().length() + "\"\",".length()).sum()
+            + (DIGEST_LENGTH + 1L) * digests.map(Set::size).orElse(0);
+    if (octets > MOST_OCTETS) {
+      throw new IllegalArgumentException(
+          "its status would name %d record sets in %d KiB, and has room for %d: declare fewer, or split the zone"
+              .formatted(sets.size(), octets >> 10, MOST_OCTETS >> 10));
+    }
   }
 
   /** Whether a record of one of the sets was declared. */

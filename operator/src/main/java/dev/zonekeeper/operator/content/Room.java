@@ -9,6 +9,7 @@ import org.xbill.DNS.SPFRecord;
 import org.xbill.DNS.SVCBBase;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.WKSRecord;
 
 /** What is held of one zone that a server sends: it may send for ever. */
@@ -33,9 +34,13 @@ public final class Room {
   /**
    * Counts a record.
    *
-   * @throws IllegalArgumentException there is no room for it
+   * @throws IllegalArgumentException there is no room for it, or it is no data
    */
   public void take(Record record) {
+    if (record.getType() == Type.OPT) { // of its options dnsjava makes many sorts of objects
+      throw new IllegalArgumentException(
+          "the server has sent an OPT record, which no zone may have (RFC 6891 6.1.1)");
+    }
     octets += OF_A_RECORD + record.toWire(Section.ANSWER).length + OF_AN_ELEMENT * elements(record);
     if (octets > most) {
       throw new IllegalArgumentException(

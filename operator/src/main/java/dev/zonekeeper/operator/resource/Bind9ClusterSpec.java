@@ -19,6 +19,12 @@ import java.util.Map;
 @ValidationRule(
     value = "has(self.external) == (has(oldSelf.external))",
     message = "external: cannot be added or taken away; make another resource")
+@ValidationRule(
+    value =
+        "self.?primary.?service.?nodePort.orValue(-1) != self.?secondary.?service.?nodePort.orValue(-2)"
+            + " || self.?primary.?service.?type.orValue('ClusterIP') == 'ClusterIP'"
+            + " || self.?secondary.?service.?type.orValue('ClusterIP') == 'ClusterIP'",
+    message = "nodePort: the Services of primary and secondary cannot have the same")
 public record Bind9ClusterSpec(
     @JsonPropertyDescription(
             "A name server that somebody else runs and that takes updates (RFC 2136): BIND, a Zonekeeper cluster elsewhere, any other. Its zones must be there; the operator runs nothing then, and all other fields are of no use.")
