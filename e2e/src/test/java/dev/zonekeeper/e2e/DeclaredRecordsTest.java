@@ -707,6 +707,21 @@ class DeclaredRecordsTest {
     operator.awaitReason("ARecord", "eight", "Published");
   }
 
+  @Test
+  void records_of_very_many_strings_come_and_go_like_others() {
+    List<String> names = List.of("strings-0", "strings-1", "strings-2");
+    String values = "['a%1$s', 'b%1$s', 'c%1$s']".formatted(" \"\"".repeat(10_000));
+    for (String name : names) {
+      operator.apply(
+          record("DNSRecordSet", name, "name: %s, type: TXT, values: %s".formatted(name, values)));
+      operator.awaitReason("DNSRecordSet", name, "Published");
+    }
+
+    names.forEach(name -> operator.delete("DNSRecordSet", name));
+
+    names.forEach(name -> awaitAnswer(name + ".example.com", "TXT"));
+  }
+
   /** Each address has a name of 72 characters there, and the zone's status names them all. */
   @Test
   void a_zone_whose_status_would_be_too_large_says_so_and_goes_on_with_less() {

@@ -247,7 +247,7 @@ final class ZoneContent {
     }
     ZoneCopy after =
         server.copy(
-            zone, unusual.stream().map(one -> one.key().name()).collect(Collectors.toSet()));
+            zone, unusual.stream().map(one -> one.key().name()).collect(Collectors.toSet()), kept);
     return unusual.stream().filter(one -> !after.has(one)).map(Change::key).toList();
   }
 
@@ -265,7 +265,7 @@ final class ZoneContent {
     if (isDoubted || copy.isEmpty() || !copy.get().covers(names) || isTooOldFor(goal)) {
       isDoubted = false;
       SOARecord _ = server.soa(zone); // says best whether it has the zone at all
-      copy = Optional.of(server.copy(zone, names));
+      copy = Optional.of(server.copy(zone, names, kept));
       serial = copy.get().soa().getSerial();
     }
     return copy.get();

@@ -150,7 +150,11 @@ final class ZoneImport {
     Declared declared = Declared.of(name, claims);
     Difference left =
         Difference.of(
-            name, declared, Kept.NOTHING, replaced::contains, to.copy(name, declared.names()));
+            name,
+            declared,
+            Kept.NOTHING,
+            replaced::contains,
+            to.copy(name, declared.names(), Kept.NOTHING));
     SortedMap<SetKey, String> missing =
         inWords(Delivery.send(to, name, left.changes(), MOST_MISSING));
     for (SetKey key : left.inTheWay().keySet()) {
@@ -214,8 +218,7 @@ final class ZoneImport {
           name,
           record -> {
             if (!OF_SIGNATURES.contains(record.getType())) {
-              room.take(record);
-              records.add(record);
+              records.add(room.take(record));
             }
           });
     } catch (ServerFailure failure) {

@@ -1,27 +1,20 @@
 package dev.zonekeeper.operator.content;
 
-import org.xbill.DNS.APLRecord;
-import org.xbill.DNS.HIPRecord;
-import org.xbill.DNS.NSEC3Record;
-import org.xbill.DNS.NSECRecord;
+import java.util.Set;
 import org.xbill.DNS.Record;
-import org.xbill.DNS.SPFRecord;
-import org.xbill.DNS.SVCBBase;
-import org.xbill.DNS.Section;
-import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
-import org.xbill.DNS.WKSRecord;
 
 /** What is held of one zone that a server sends: it may send for ever. */
 public final class Room {
   /** The most for any zone: half a million small records. */
   public static final long LARGEST = 128 << 20;
 
-  /** What a record takes in memory beside its octets, about. */
-  private static final int OF_A_RECORD = 200;
+  /** What a record takes in memory beside its name and its data, about. */
+  private static final int OF_A_RECORD = 210;
 
-  /** The same for an element of a list in its data, which may be an octet or less on the wire. */
-  private static final int OF_AN_ELEMENT = 64;
+  /** They stay as they are: they are small, and messages compress their names (RFC 3597 4). */
+  private static final Set<Integer> WITH_NAMES =
+      Set.of(Type.SOA, Type.NS, Type.CNAME, Type.MX, Type.PTR);
 
   private final long most;
   private long octets;
@@ -34,33 +27,17 @@ public final class Room {
   /**
    * Counts a record.
    *
-   * @throws IllegalArgumentException there is no room for it, or it is no data
+   * @return an equal one, in the form in which it is to be held
+   * @throws IllegalArgumentException there is no room for it
    */
-  public void take(Record record) {
-    if (record.getType() == Type.OPT) { // of its options dnsjava makes many sorts of objects
-      throw new IllegalArgumentException(
-          "the server has sent an OPT record, which no zone may have (RFC 6891 6.1.1)");
-    }
-    octets += OF_A_RECORD + record.toWire(Section.ANSWER).length + OF_AN_ELEMENT * elements(record);
+  public Record take(Record record) {
+    PackedRecord packed = new PackedRecord(record);
+    octets += OF_A_RECORD + record.getName().length() + packed.octets();
     if (octets > most) {
       throw new IllegalArgumentException(
           "the records that the server has for the zone take more than %d MiB of memory"
               .formatted(most >> 20));
     }
-  }
-
-  /** How many objects dnsjava makes of its data, at most. */
-  private static long elements(Record record) {
-    return switch (record) {
-      case TXTRecord text -> text.getStringsAsByteArrays().size();
-      case SPFRecord text -> text.getStringsAsByteArrays().size();
-      case NSECRecord next -> next.getTypes().length;
-      case NSEC3Record next -> next.getTypes().length;
-      case APLRecord prefixes -> prefixes.getElements().size();
-      case HIPRecord host -> host.getRvServers().size();
-      case WKSRecord services -> services.getServices().length;
-      case SVCBBase binding -> binding.rdataToWireCanonical().length / 2;
-      default -> 0;
-    };
+    return WITH_NAMES.contains(record.getType()) ? record : packed;
   }
 }

@@ -18,20 +18,32 @@ import org.xbill.DNS.Type;
  * kept.
  */
 public final class ZoneCopy {
-  /** Enough for any one set that can be declared. */
+  /** For what others have put at the names. */
   private static final long OF_A_ZONE = 4 << 20;
 
   private static final long OF_A_NAME = 64 << 10;
+
+  /** All that resources have put there has room beside that, or it could never be taken away. */
+  private static final long OF_A_KEPT_SET = 128 << 10;
+
+  private static final long OF_A_KEPT_RECORD = 1 << 10;
 
   private final Set<Name> names;
   private final Map<Name, Map<Integer, SortedSet<Record>>> sets = new HashMap<>();
   private final Room room;
   private SOARecord soa;
 
-  /** Of these names; the records are to come. */
-  public ZoneCopy(Set<Name> names) {
+  /**
+   * Of these names; the records are to come.
+   *
+   * @param kept what is there because it was declared
+   */
+  public ZoneCopy(Set<Name> names, Kept kept) {
     this.names = Copies.of(names);
-    this.room = new Room(Math.min(Room.LARGEST, OF_A_ZONE + OF_A_NAME * names.size()));
+    long ofKept =
+        OF_A_KEPT_SET * kept.sets().size()
+            + OF_A_KEPT_RECORD * kept.digests().map(Set::size).orElse(0);
+    this.room = new Room(Math.min(Room.LARGEST, OF_A_ZONE + OF_A_NAME * names.size() + ofKept));
   }
 
   /** Takes a record of the zone. */
@@ -39,10 +51,10 @@ public final class ZoneCopy {
     if (record instanceof SOARecord head) {
       soa = head;
     } else if (record.getDClass() == DClass.IN && names.contains(record.getName())) {
-      room.take(record);
+      Record held = room.take(record);
       sets.computeIfAbsent(record.getName(), _ -> new HashMap<>())
           .computeIfAbsent(record.getType(), _ -> new TreeSet<>())
-          .add(record);
+          .add(held);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.zonekeeper.dns.FullTransfer;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.dns.net.OwnConnection;
+import dev.zonekeeper.operator.content.Kept;
 import dev.zonekeeper.operator.content.ZoneCopy;
 import dev.zonekeeper.operator.server.ServerFailure.Reason;
 import java.io.IOException;
@@ -107,9 +108,9 @@ public record NameServer(
     }
   }
 
-  /** What the zone has at these names. */
-  public ZoneCopy copy(Name zone, Set<Name> names) throws ServerFailure {
-    ZoneCopy copy = new ZoneCopy(names);
+  /** What the zone has at these names; see {@link ZoneCopy#ZoneCopy}. */
+  public ZoneCopy copy(Name zone, Set<Name> names, Kept kept) throws ServerFailure {
+    ZoneCopy copy = new ZoneCopy(names, kept);
     transfer(zone, copy::add);
     return copy;
   }
