@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.named;
 
 import dev.zonekeeper.cluster.config.AtomicFile;
+import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,11 +29,13 @@ final class ConfigStore {
   private static final int ROUNDS_IN_ONE_GO = 10;
 
   private final NamedSettings settings;
+  private final TsigKey ofAgent;
   private final Checkconf checkconf;
   private final Map<ZoneRole, Checked> checked = new EnumMap<>(ZoneRole.class);
 
-  ConfigStore(NamedSettings settings, Checkconf checkconf) {
+  ConfigStore(NamedSettings settings, TsigKey ofAgent, Checkconf checkconf) {
     this.settings = settings;
+    this.ofAgent = ofAgent;
     this.checkconf = checkconf;
   }
 
@@ -63,11 +67,9 @@ final class ConfigStore {
       return before.get(); // a takeover does not wait for megabytes of text
     }
     String text;
-    byte[] secrets;
     Path keysFile;
     try {
       text = NamedConf.render(settings, role, what);
-      secrets = NamedConf.renderKeys(what).getBytes(StandardCharsets.UTF_8);
       keysFile = NamedConf.keysFile(settings, what);
     } catch (IllegalArgumentException e) {
       throw new BadConfiguration(e.getMessage(), List.of());
@@ -77,9 +79,7 @@ final class ConfigStore {
       return before.get();
     }
     checked.remove(role);
-    if (!Files.exists(keysFile)) {
-      AtomicFile.write(keysFile, secrets, "rw-------");
-    }
+    writeKeys(what, keysFile);
     String suffix =
         switch (role) {
           case PRIMARY -> ".primary";
@@ -92,6 +92,26 @@ final class ConfigStore {
     Checked good = new Checked(what, digest, file, keysFile, refused);
     checked.put(role, good);
     return good;
+  }
+
+  /** Whatever has become of the files: named takes no configuration at all without them. */
+  private void writeKeys(Serving what, Path file) throws IOException {
+    writeUnlessThere(settings.rndcKeyFile(), ofAgent.statement());
+    writeUnlessThere(file, NamedConf.renderKeys(what));
+  }
+
+  private static void writeUnlessThere(Path file, String secrets) throws IOException {
+    byte[] content = secrets.getBytes(StandardCharsets.UTF_8);
+    if (!Files.isReadable(file)
+        || Files.size(file) != content.length
+        || !Arrays.equals(Files.readAllBytes(file), content)) {
+      AtomicFile.write(file, content, "rw-------");
+    }
+  }
+
+  /** Sees to it that the files are there, and whole, which a configuration includes. */
+  void mend(Checked configuration) throws IOException {
+    writeKeys(configuration.what, configuration.keys);
   }
 
   private Refused write(Draft draft, Path file, BooleanSupplier mustGiveWay)
@@ -119,6 +139,7 @@ final class ConfigStore {
    * before it starts named.
    */
   void install(Checked configuration) throws IOException {
+    mend(configuration);
     Path temporary = settings.workDir().resolve("named.conf.new");
     Files.copy(
         configuration.file,
@@ -139,8 +160,9 @@ final class ConfigStore {
     }
   }
 
-  /** The way back. */
+  /** The way back. What was checked is rendered anew: its file may have been damaged since. */
   void restoreOld() throws IOException {
+    checked.clear();
     if (Files.exists(old())) {
       Files.move(old(), settings.namedConf(), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -91,7 +91,7 @@ public final class NameServer implements AutoCloseable {
     this.settings = settings;
     this.tools = tools;
     this.key = key;
-    this.configuration = new ConfigStore(settings, new Checkconf(tools.checkconf()));
+    this.configuration = new ConfigStore(settings, key, new Checkconf(tools.checkconf()));
     InetSocketAddress control = new InetSocketAddress(Addresses.LOOPBACK, settings.rndcPort());
     this.rndc = new Rndc(control, key, clock, RNDC_LIMIT);
     this.readiness = new Readiness(address(), key);
@@ -115,10 +115,8 @@ public final class NameServer implements AutoCloseable {
 
   private static TsigKey key(NamedSettings settings, SecureRandom random) throws IOException {
     Path file = settings.rndcKeyFile();
-    if (!Files.exists(file)) {
-      TsigKey.generate(NamedConf.AGENT_KEY, random).write(file);
-    }
-    TsigKey key = TsigKey.read(file).getFirst();
+    TsigKey key = keptKey(file).orElseGet(() -> TsigKey.generate(NamedConf.AGENT_KEY, random));
+    key.write(file);
     String conf =
         """
         include "%s";
@@ -127,6 +125,16 @@ public final class NameServer implements AutoCloseable {
             .formatted(file, NamedConf.AGENT_KEY, settings.rndcPort());
     AtomicFile.write(settings.rndcConf(), conf.getBytes(StandardCharsets.UTF_8), "rw-------");
     return key;
+  }
+
+  private static Optional<TsigKey> keptKey(Path file) {
+    try {
+      return TsigKey.read(file).stream()
+          .filter(key -> key.name().toString(true).equals(NamedConf.AGENT_KEY))
+          .findFirst();
+    } catch (IOException goneOrDamaged) {
+      return Optional.empty(); // nobody else knows it, so another does as well
+    }
   }
 
   /**
@@ -361,6 +369,9 @@ public final class NameServer implements AutoCloseable {
 
   private NamedProcess launch() throws NamedFailure {
     try {
+      if (installed.isPresent()) {
+        configuration.mend(installed.get());
+      }
       NamedProcess process = NamedProcess.launch(settings, log);
       current = Optional.of(process);
       return process;

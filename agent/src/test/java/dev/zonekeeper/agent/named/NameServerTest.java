@@ -79,6 +79,46 @@ class NameServerTest {
     assertThat(zone).exists();
   }
 
+  private static void spoilKeyFiles(NamedSettings settings) throws IOException {
+    Files.write(settings.rndcKeyFile(), new byte[] {-1, 0, -1});
+    try (var files = Files.newDirectoryStream(settings.workDir(), "keys-*.conf")) {
+      for (Path file : files) {
+        Files.writeString(file, "key \"cut");
+      }
+    }
+  }
+
+  @Test
+  void damagedKeyFilesHinderNoChangeOfConfigurationOrRoleAndNoStart() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    Serving same = fixture.serving(fixture.spec(ZONE));
+
+    spoilKeyFiles(settings);
+    server.apply(ZoneRole.SECONDARY, same);
+    spoilKeyFiles(settings);
+    server.apply(ZoneRole.PRIMARY, same); // which was checked before
+    server.stop(LIMIT);
+    spoilKeyFiles(settings);
+    server.start(LIMIT);
+
+    assertThat(server.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
+    assertThat(NamedFixture.addHost(server, "www", fixture.userKey)).isZero();
+  }
+
+  @Test
+  void norThatOfTheNextAgent() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    fixture.primary(settings).stop(LIMIT);
+    spoilKeyFiles(settings);
+
+    NameServer next = fixture.server(settings);
+    next.apply(ZoneRole.PRIMARY, fixture.serving(fixture.spec(ZONE)));
+    next.start(LIMIT);
+
+    assertThat(next.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
+  }
+
   @Test
   void anUnexpectedEndIsReportedWithTheSignal() throws Exception {
     NameServer server = fixture.primary(fixture.settings("primary-0"));

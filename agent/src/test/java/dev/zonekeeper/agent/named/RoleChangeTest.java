@@ -191,7 +191,7 @@ class RoleChangeTest {
     NameServer leader = fixture.primary(settings);
     String before = Files.readString(settings.namedConf());
     leader.prepare(ZoneRole.SECONDARY, fixture.serving(fixture.spec(ZONE)));
-    Files.delete(settings.rndcKeyFile());
+    Files.writeString(settings.workDir().resolve("named.conf.secondary"), "include \"gone\";\n");
 
     assertThatThrownBy(() -> apply(leader, ZoneRole.SECONDARY))
         .isInstanceOf(BadConfiguration.class)
@@ -199,6 +199,7 @@ class RoleChangeTest {
 
     assertThat(settings.namedConf()).content().isEqualTo(before);
     assertThat(NamedFixture.addHost(leader, "www", fixture.userKey)).isEqualTo(Rcode.NOERROR);
+    apply(leader, ZoneRole.SECONDARY); // the damage does not last
   }
 
   @Test
