@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.Api;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -366,6 +368,43 @@ class DeclaredKeysTest {
 
     operator.awaitReason("DNSZone", "late", "ZoneTaken");
     operator.awaitReason("DNSZone", "shop", "Served");
+  }
+
+  /** As after a namespace was deleted with its finalizers taken off. */
+  @Test
+  void a_key_that_was_left_behind_loses_its_zone_when_another_namespace_goes_on_with_that()
+      throws Exception {
+    String zone = "handed.example";
+    String id = "0123456789abcdef".repeat(2);
+    TsigKey left = TsigKey.generate("me.former", new SecureRandom());
+    operator.stop();
+    try (Api asBefore = Api.of(operator.client().getConfiguration(), SOON)) {
+      var wishes = new ClusterWishes(asBefore, "keys", "demo", List::of, List::of);
+      wishes.zone(new ClusterWishes.Wanted(ClusterFile.domain(zone), id, List.of()));
+      wishes.clientKey(
+          left, List.of(new ClusterFile.Grant(ClusterFile.domain(zone), "zonesub ANY")), false);
+    } finally {
+      operator.start();
+    }
+    operator.applyIn(
+        null,
+        manifest(
+            "ClusterBind9Provider",
+            "of-all",
+            "namespace: keys, clusterRef: demo, tenants: [{namespaces: ['*']}]"));
+    operator.awaitReasonIn(null, "ClusterBind9Provider", "of-all", "ClusterFound");
+    await().atMost(SOON).until(() -> add(new UpdateKey(left), zone, "before", "A").contains(DONE));
+
+    operator.apply(
+        manifest("DNSZone", "handed", "zoneName: %s, clusterProviderRef: of-all".formatted(zone))
+            .replace(
+                "{name: handed}",
+                "{name: handed, annotations: {zonekeeper.dev/zone-id: '%s'}}".formatted(id)));
+
+    await()
+        .atMost(SOON)
+        .until(() -> add(new UpdateKey(left), zone, "after", "A").contains(REFUSED));
+    assertThat(Answers.at(member.address(), "before." + zone, "A")).isNotEmpty();
   }
 
   @Test

@@ -111,8 +111,9 @@ final class ProviderReconciler implements Reconciler<ClusterBind9Provider> {
       clusters
           .wishes(place)
           .onlyRightsThat((namespace, zone) ->
-              providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true))
-                  || isLetInByItsProvider(namespace, zone, place));
+              !Tenancy.isAnothers(namespace, zone, place, resources)
+                  && (providers.stream().anyMatch(one -> Tenancy.allows(one, namespace, zone, true))
+                      || isLetInByItsProvider(namespace, zone, place)));
     } catch (NotReady | IOException | ConfigException later) {
       LOG.info("the keys of {} are looked at later: {}", place, later.getMessage());
     }

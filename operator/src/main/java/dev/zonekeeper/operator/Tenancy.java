@@ -65,6 +65,17 @@ final class Tenancy {
                     : names(tenant, zone));
   }
 
+  /** Whether another namespace has been let in there with the zone, and this one has not. */
+  static boolean isAnothers(String namespace, Name zone, Place place, Resources resources) {
+    List<String> having =
+        resources
+            .by(BY_NAME, zone.canonicalize().toString(), DnsZone.class)
+            .filter(one -> isAt(one, place))
+            .map(one -> one.getMetadata().getNamespace())
+            .toList();
+    return !having.isEmpty() && !having.contains(namespace);
+  }
+
   /** As {@link #isGiven}, and no other namespace is given it by as long a name. */
   static boolean isGivenAlone(DnsZone zone, Name name, Resources resources) {
     return zone.getSpec().clusterProviderRef() == null

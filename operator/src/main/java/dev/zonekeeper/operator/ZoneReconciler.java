@@ -207,6 +207,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         zone.setStatus(there); // nothing is made there: it is written down with the first record
       } else {
         note(zone, context, there); // whoever deletes it must know, from before there is anything
+        if (target.isOld()) {
+          resources.all(ClusterBind9Provider.class).forEach(resources::ring); // keys of who had it
+        }
       }
     }
     return bring(zone, name, target, context);
