@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.named;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -24,7 +25,8 @@ import org.xbill.DNS.Name;
  * wait for the one that applies (BIND 9.20), so that nothing is answered meanwhile. {@link
  * LongTransfers} says for how long that puts a writing off.
  *
- * <p>The same when somebody has deleted a journal: the next one does not follow on the file.
+ * <p>The same when somebody has deleted a journal: the next one does not follow on the file. One
+ * that named can no longer open or read is taken away then, and named begins another.
  *
  * <p>"A lot" is as much as the file itself, so that no more is written twice than once; but 4 MiB
  * at most. {@link LongRecords} count more; for their sake 4 MiB of files are written in a second.
@@ -65,6 +67,9 @@ public final class JournalUpkeep {
   private final Map<Name, Long> sizeWhenSaved = new ConcurrentHashMap<>();
   private final Set<Name> due = ConcurrentHashMap.newKeySet();
 
+  /** The files of journals that named could not read. */
+  private final Set<String> corrupt = ConcurrentHashMap.newKeySet();
+
   /**
    * Octets of files that may be written now for the sake of long records; below 0: too many were.
    */
@@ -92,6 +97,7 @@ public final class JournalUpkeep {
     this.writer = new ZoneWriter(server, files);
     this.zones = zones;
     this.transfers = transfers;
+    server.log().onLine(line -> line.corruptJournal().ifPresent(corrupt::add));
   }
 
   /** Goes on until interrupted. */
@@ -139,7 +145,7 @@ public final class JournalUpkeep {
   private void look(Name zone) throws IOException {
     files.noteJournal(zone, false);
     var _ = files.loadTimes().hasLongRecords(zone); // leaves the next update little to read
-    if (files.isCutOff(zone)) {
+    if (files.isCutOff(zone) || isJournalDamaged(zone)) {
       writeSoon(zone);
     }
     long size = files.journalSize(zone);
@@ -157,6 +163,14 @@ public final class JournalUpkeep {
       spare -= files.fileSize(zone) + size - saved;
       writeSoon(zone);
     }
+  }
+
+  private boolean isJournalDamaged(Name zone) throws IOException {
+    return corrupt.contains(journalName(zone)) || files.hasStumpOfJournal(zone);
+  }
+
+  private String journalName(Name zone) {
+    return files.journal(zone).getFileName().toString();
   }
 
   /** By how many octets the journal beside a file of that size grows until the zone is written. */
@@ -199,8 +213,21 @@ public final class JournalUpkeep {
 
   /** A writing that named gives up is not asked for again until the journal has grown anew. */
   private void write(Name zone) throws IOException, InterruptedException {
+    if (isJournalDamaged(zone)) {
+      writer.writeAnd(zone, LONGEST_WRITING, () -> dropJournal(zone));
+      return;
+    }
     long size = files.journalSize(zone);
     OptionalLong _ = writer.tryToWrite(zone, TO_BEGIN, LONGEST_WRITING);
     sizeWhenSaved.put(zone, size);
+  }
+
+  private void dropJournal(Name zone) throws IOException {
+    corrupt.remove(journalName(zone));
+    if (Files.exists(files.journal(zone))) {
+      LOG.error(
+          "zone {}: its journal is damaged; its file has all now, and named begins another", zone);
+      files.dropJournal(zone, "a damaged journal, of a zone that was written to its file then");
+    }
   }
 }

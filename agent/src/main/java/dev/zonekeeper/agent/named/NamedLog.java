@@ -64,6 +64,14 @@ public final class NamedLog {
       return severity == Severity.ERROR && JOURNAL_NOT_OPENED.matcher(text).matches();
     }
 
+    /** The name of the file, if named says that it cannot read a change in a journal. */
+    Optional<String> corruptJournal() {
+      Matcher matcher = JOURNAL_CORRUPT.matcher(text);
+      return severity == Severity.ERROR && matcher.matches()
+          ? Optional.of(matcher.group(1))
+          : Optional.empty();
+    }
+
     /** Whether a client can cause any number of such lines. */
     boolean isOfAClient() {
       return OF_A_CLIENT.matcher(text).lookingAt();
@@ -103,6 +111,8 @@ public final class NamedLog {
   private static final Pattern JOURNAL_NOT_OPENED =
       Pattern.compile(
           "\\S+\\.jnl: (journal format not recognized|create: file not found|open: too many open files)");
+  private static final Pattern JOURNAL_CORRUPT =
+      Pattern.compile("(?:\\S*/)?([^\\s/]+\\.jnl): journal corrupt: .*");
   private static final Pattern STATUS =
       Pattern.compile("(?:0x[0-9a-f]+: )?transfer of '(\\S+)/IN' from \\S+: Transfer status: (.*)");
 

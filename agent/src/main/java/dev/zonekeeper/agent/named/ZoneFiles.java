@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,6 +45,13 @@ import org.xbill.DNS.Name;
 public final class ZoneFiles {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneFiles.class);
   private static final String FOLDER = "dyn";
+
+  /** Octets: a head of 64, and an index of 56 places. */
+  private static final int SHORTEST_JOURNAL = 512;
+
+  /** named has written that much of a new one by then. */
+  private static final Duration BEING_MADE = Duration.ofSeconds(3);
+
   private static final String QUARANTINE = "quarantine";
   private static final String SUFFIX = ".zone";
 
@@ -275,6 +283,25 @@ public final class ZoneFiles {
   /** How long the zone's journal is, in bytes; 0 if there is none. A promotion replays it. */
   public long journalSize(Name zone) {
     return journal(zone).toFile().length();
+  }
+
+  /**
+   * Whether less is left of the zone's journal than its head and its index. named then answers
+   * SERVFAIL to each update, and says why only among the lines that it has for all of them.
+   */
+  boolean hasStumpOfJournal(Name zone) throws IOException {
+    if (!Files.exists(journal(zone))) {
+      return false;
+    }
+    BasicFileAttributes journal = Files.readAttributes(journal(zone), BasicFileAttributes.class);
+    return journal.size() < SHORTEST_JOURNAL
+        && journal.lastModifiedTime().toInstant().plus(BEING_MADE).isBefore(clock.instant());
+  }
+
+  /** Moves the journal out of the way, of a zone whose file has all of it. */
+  void dropJournal(Name zone, String reason) throws IOException {
+    quarantine(journal(zone), zone.toString(), reason);
+    noteJournal(zone, true);
   }
 
   /** How long the zone's file is, in bytes; 0 if there is none. */

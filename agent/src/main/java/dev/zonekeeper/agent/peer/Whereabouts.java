@@ -34,6 +34,8 @@ public final class Whereabouts {
    */
   private static final int MOST = 32;
 
+  private static final String WHERE = "# of the cluster in ";
+
   private final Supplier<ClusterFile> cluster;
   private final List<InetSocketAddress> own;
   private final Map<String, List<InetSocketAddress>> places = new HashMap<>();
@@ -70,14 +72,21 @@ public final class Whereabouts {
     return places.getOrDefault(member, List.of());
   }
 
-  /** Adds those of before that no file has named since, and writes all down. */
+  /**
+   * Adds those of before that no file has named since, and writes all down. The first line says
+   * where: a copy of a cluster's folder must not find the members of the original.
+   */
   private void keep(Path file) {
     try {
       String before = Files.exists(file) ? Files.readString(file) : "";
-      for (String[] line : before.lines().map(line -> line.split(" ", 2)).toList()) {
-        places.putIfAbsent(line[0], List.of(Addresses.parse(line[line.length - 1])));
+      String here = WHERE + file.toAbsolutePath().getParent().toRealPath() + "\n";
+      String known = before.startsWith(here) ? before.substring(here.length()) : before;
+      if (!known.startsWith(WHERE)) {
+        for (String[] line : known.lines().map(line -> line.split(" ", 2)).toList()) {
+          places.putIfAbsent(line[0], List.of(Addresses.parse(line[line.length - 1])));
+        }
       }
-      StringBuilder now = new StringBuilder();
+      StringBuilder now = new StringBuilder(here);
       new TreeMap<>(places)
           .forEach((name, at) -> now.append(name + " " + Addresses.format(at.getFirst()) + "\n"));
       if (!before.contentEquals(now)) {

@@ -175,7 +175,11 @@ class UpstreamTest {
   }
 
   private void send(Message query) throws IOException {
-    query.setTSIG(KEY);
+    send(query, KEY);
+  }
+
+  private void send(Message query, TSIG key) throws IOException {
+    query.setTSIG(key);
     byte[] bytes = query.toWire(65_535);
     DataOutputStream out = new DataOutputStream(connection.getOutputStream());
     out.writeShort(bytes.length);
@@ -197,6 +201,15 @@ class UpstreamTest {
       assertThat(answer.getRcode()).isEqualTo(Rcode.NOERROR);
       records += answer.getSection(Section.ANSWER).size();
     } while (records < transfer.size());
+  }
+
+  @Test
+  void aNamedThatStillSignsWithAKeyThatHasGoneIsNotLeftWaiting() throws IOException {
+    connection.setSoTimeout(20_000);
+
+    send(ixfr(), new TsigKey(Name.fromConstantString("gone."), "hmac-sha256", new byte[32]).tsig());
+
+    assertThat(nextMessage().getRcode()).isEqualTo(Rcode.REFUSED);
   }
 
   /** Each adds so many records of some 230 octets. */

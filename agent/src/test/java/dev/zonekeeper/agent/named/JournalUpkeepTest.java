@@ -3,8 +3,11 @@ package dev.zonekeeper.agent.named;
 import static dev.zonekeeper.agent.named.NamedFixture.LIMIT;
 import static dev.zonekeeper.agent.named.NamedFixture.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,10 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Update;
+import org.xbill.DNS.ZoneTransferIn;
 
 class JournalUpkeepTest {
   /** named writes a zone some time after it was told to. */
@@ -39,6 +45,42 @@ class JournalUpkeepTest {
   @AfterEach
   void close() {
     fixture.close();
+  }
+
+  @ParameterizedTest(name = "emptied: {0}")
+  @ValueSource(booleans = {true, false})
+  void aJournalThatNamedCannotUseGivesWayToAnotherAndNothingIsLost(boolean isEmptied)
+      throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
+    NamedFixture.addHost(server, "before", fixture.userKey);
+    upkeep.look();
+    Path journal = files.journal(ZONE);
+    if (isEmptied) {
+      Files.write(journal, new byte[0]);
+    } else {
+      try (FileChannel file = FileChannel.open(journal, StandardOpenOption.WRITE)) {
+        file.write(ByteBuffer.allocate(8), 528); // the length of its first record
+      }
+      var changes =
+          ZoneTransferIn.newIXFR(ZONE, 1, false, server.address(), fixture.userKey.tsig());
+      assertThatException().isThrownBy(changes::run);
+    }
+
+    await()
+        .atMost(LIMIT)
+        .until(() -> {
+          upkeep.look();
+          return !Files.exists(journal);
+        });
+
+    assertThat(NamedFixture.addHost(server, "after", fixture.userKey)).isZero();
+    server.kill();
+    server.start();
+    assertThat(server.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
+    assertThat(NamedFixture.serial(server, ZONE)).hasValue(3);
   }
 
   @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.cluster.config.AnswerOptions;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,16 @@ final class WhereaboutsTest {
     List<InetSocketAddress> before = started(0, 1).of("primary-1");
 
     assertThat(started(0).of("primary-1")).hasSize(1).isEqualTo(before);
+  }
+
+  @Test
+  void but_not_from_a_copy_of_the_folder(@TempDir Path copy) throws IOException {
+    assertThat(started(0, 1).of("primary-1")).hasSize(1);
+
+    Files.copy(folder.resolve("peers"), copy.resolve("peers"));
+    folder = copy;
+
+    assertThat(started(0).of("primary-1")).isEmpty();
   }
 
   @Test
