@@ -104,6 +104,13 @@ final class JournalNotes {
     return span.end == 0 ? OptionalLong.empty() : OptionalLong.of(span.to);
   }
 
+  /** Whether it ends before its head says so. The head first: named writes that last. */
+  static boolean isCutShort(Path journal) throws IOException {
+    try (FileChannel file = FileChannel.open(journal, StandardOpenOption.READ)) {
+      return Span.of(file).end > file.size();
+    }
+  }
+
   /** Whether there is no such journal, and none is needed. */
   boolean isNone(Path journal) {
     return !Files.exists(journal) && !Files.exists(of(journal));

@@ -286,16 +286,16 @@ public final class ZoneFiles {
   }
 
   /**
-   * Whether less is left of the zone's journal than its head and its index. named then answers
-   * SERVFAIL to each update, and says why only among the lines that it has for all of them.
+   * Whether less is left of the zone's journal than its head and its index, or than its head tells
+   * of. named then takes no update, or gives no change out, and does not warn of it.
    */
   boolean hasStumpOfJournal(Name zone) throws IOException {
     if (!Files.exists(journal(zone))) {
       return false;
     }
     BasicFileAttributes journal = Files.readAttributes(journal(zone), BasicFileAttributes.class);
-    return journal.size() < SHORTEST_JOURNAL
-        && journal.lastModifiedTime().toInstant().plus(BEING_MADE).isBefore(clock.instant());
+    return journal.lastModifiedTime().toInstant().plus(BEING_MADE).isBefore(clock.instant())
+        && (journal.size() < SHORTEST_JOURNAL || JournalNotes.isCutShort(journal(zone)));
   }
 
   /** Moves the journal out of the way, of a zone whose file has all of it. */

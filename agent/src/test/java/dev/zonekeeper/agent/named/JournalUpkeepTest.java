@@ -47,10 +47,9 @@ class JournalUpkeepTest {
     fixture.close();
   }
 
-  @ParameterizedTest(name = "emptied: {0}")
-  @ValueSource(booleans = {true, false})
-  void aJournalThatNamedCannotUseGivesWayToAnotherAndNothingIsLost(boolean isEmptied)
-      throws Exception {
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"emptied", "cut", "written over"})
+  void aJournalThatNamedCannotUseGivesWayToAnotherAndNothingIsLost(String how) throws Exception {
     NamedSettings settings = fixture.settings("primary-0");
     NameServer server = fixture.primary(settings);
     ZoneFiles files = NamedFixture.files(settings);
@@ -58,14 +57,17 @@ class JournalUpkeepTest {
     NamedFixture.addHost(server, "before", fixture.userKey);
     upkeep.look();
     Path journal = files.journal(ZONE);
-    if (isEmptied) {
-      Files.write(journal, new byte[0]);
-    } else {
-      try (FileChannel file = FileChannel.open(journal, StandardOpenOption.WRITE)) {
-        file.write(ByteBuffer.allocate(8), 528); // the length of its first record
+    try (FileChannel file = FileChannel.open(journal, StandardOpenOption.WRITE)) {
+      switch (how) {
+        case "emptied" -> file.truncate(0);
+        case "cut" -> file.truncate(512);
+        default -> file.write(ByteBuffer.allocate(8), 528); // the length of its first record
       }
+    }
+    if (how.equals("written over")) { // named notices when it reads that, and answers nothing
       var changes =
           ZoneTransferIn.newIXFR(ZONE, 1, false, server.address(), fixture.userKey.tsig());
+      changes.setTimeout(Duration.ofSeconds(2));
       assertThatException().isThrownBy(changes::run);
     }
 
