@@ -134,9 +134,6 @@ public final class Upstream implements Handler {
   @Override
   public void handle(byte[] bytes, Exchange exchange) throws Exception {
     Message message = new Message(bytes);
-    if (message.getHeader().getFlag(Flags.QR)) {
-      return;
-    }
     Record question = message.getQuestion();
     Optional<TsigKey> key =
         Optional.ofNullable(message.getTSIG()).flatMap(tsig -> keys.get().find(tsig.getName()));
@@ -145,8 +142,8 @@ public final class Upstream implements Handler {
         || key.isEmpty()
         || key.get().tsig().verify(message, bytes, null) != Rcode.NOERROR) {
       LOG.debug("not from this member's named: {}", exchange.client());
-      // Or with a key that has just gone: named would wait for 30 s, and begin no other transfer.
-      exchange.answer(unsignedError(message, Rcode.REFUSED).toWire());
+      // Or its key has just gone: it would wait for 30 s, and begin no other transfer of the zone.
+      exchange.abort();
       return;
     }
     // It makes a connection for each transfer. Thousands of ports that are taken for a minute each
@@ -279,22 +276,15 @@ public final class Upstream implements Handler {
     return transfer.changes() + transfer.octets() / OCTETS_OF_A_CHANGE;
   }
 
-  private static Message unsignedError(Message query, int rcode) {
-    Message answer = new Message(query.getHeader().getID());
-    answer.getHeader().setFlag(Flags.QR);
-    answer.getHeader().setRcode(rcode);
-    if (query.getQuestion() != null) {
-      answer.addRecord(query.getQuestion(), Section.QUESTION);
-    }
-    return answer;
-  }
-
   private static byte[] failure(Query query) {
     return error(query, Rcode.SERVFAIL);
   }
 
   private static byte[] error(Query query, int rcode) {
-    Message answer = unsignedError(query.message, rcode);
+    Message answer = new Message(query.message.getHeader().getID());
+    answer.getHeader().setFlag(Flags.QR);
+    answer.getHeader().setRcode(rcode);
+    answer.addRecord(query.message.getQuestion(), Section.QUESTION);
     query.key.tsig().apply(answer, query.message.getTSIG());
     return answer.toWire();
   }

@@ -2,6 +2,7 @@ package dev.zonekeeper.agent.follow;
 
 import static dev.zonekeeper.agent.follow.FakeZones.soaOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.agent.changes.ChangeLog;
@@ -20,10 +21,12 @@ import dev.zonekeeper.dns.net.Handler;
 import dev.zonekeeper.dns.net.ServerLimits;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -209,7 +212,8 @@ class UpstreamTest {
 
     send(ixfr(), new TsigKey(Name.fromConstantString("gone."), "hmac-sha256", new byte[32]).tsig());
 
-    assertThat(nextMessage().getRcode()).isEqualTo(Rcode.REFUSED);
+    assertThatThrownBy(this::nextMessage)
+        .isInstanceOfAny(EOFException.class, SocketException.class);
   }
 
   /** Each adds so many records of some 230 octets. */
