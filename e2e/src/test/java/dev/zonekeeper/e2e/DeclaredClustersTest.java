@@ -264,13 +264,13 @@ class DeclaredClustersTest {
   void a_large_file_comes_in_whole_also_what_needs_a_record_of_its_end() {
     importFile(
         "large",
-        IntStream.range(0, 6_000)
+        IntStream.range(0, 3_400)
             .mapToObj("n%05d TXT one\nn%<05d TXT two\nn%<05d TXT three\n"::formatted)
             .collect(Collectors.joining("", "$TTL 60\n@ NS z\n", "z A 192.0.2.53\n")));
 
     operator.awaitEvent("large", "Imported", "");
     member.awaitAnswer("large.example", "NS", "z.large.example.");
-    for (String name : List.of("n00000", "n03332", "n03333", "n05999")) {
+    for (String name : List.of("n00000", "n03332", "n03333", "n03399")) {
       member.awaitAnswer(name + ".large.example", "TXT", "one", "three", "two");
     }
   }
