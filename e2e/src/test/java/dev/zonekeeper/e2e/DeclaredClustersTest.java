@@ -268,6 +268,7 @@ class DeclaredClustersTest {
             .mapToObj("n%05d TXT one\nn%<05d TXT two\nn%<05d TXT three\n"::formatted)
             .collect(Collectors.joining("", "$TTL 60\n@ NS z\n", "z A 192.0.2.53\n")));
 
+    operator.awaitReason("DNSZone", "large", "Served"); // says why, if it is not
     operator.awaitEvent("large", "Imported", "");
     member.awaitAnswer("large.example", "NS", "z.large.example.");
     for (String name : List.of("n00000", "n03332", "n03333", "n03399")) {
