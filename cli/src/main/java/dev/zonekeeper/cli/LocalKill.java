@@ -62,6 +62,10 @@ final class LocalKill implements Callable<Integer> {
     }
     send("agent", name, agent);
     send("named", name, named);
+    if (signal == Signal.KILL) {
+      MemberProcess.awaitKilled(agent);
+      MemberProcess.awaitKilled(named);
+    }
     return 0;
   }
 

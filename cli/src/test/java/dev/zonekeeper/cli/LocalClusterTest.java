@@ -1,7 +1,6 @@
 package dev.zonekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -107,11 +105,9 @@ class LocalClusterTest {
 
     done(cli.run("local", "kill", "primary-1"), "Sent KILL to the agent of primary-1 (pid " + pid);
 
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> !status().at("/members/1/healthy").asBoolean());
-    assertThat(status().at("/members/1/role").asText()).isEqualTo("standby");
     assertThat(status().at("/members/1/why").asText()).isEqualTo("its agent is not running");
+    assertThat(status().at("/members/1/healthy").asBoolean()).isFalse();
+    assertThat(status().at("/members/1/role").asText()).isEqualTo("standby");
     var up = cli.run("local", "up");
     assertThat(up.err()).contains("Started primary-1");
     assertThat(up.exitCode()).isZero();

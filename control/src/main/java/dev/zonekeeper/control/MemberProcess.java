@@ -106,11 +106,19 @@ public final class MemberProcess {
       OptionalLong pid = running(pidFile);
       if (pid.isPresent()) {
         Signal.KILL.send(pid.getAsLong());
-        awaitEnd(pid, LAST_WAIT);
+        awaitKilled(pid);
       } else if (noted(pidFile).stream().anyMatch(MemberProcess::isEnding)) {
-        awaitEnd(noted(pidFile), LAST_WAIT);
+        awaitKilled(noted(pidFile));
       }
     }
+  }
+
+  /**
+   * Waits until a process that was sent KILL is gone, for half a minute at most. On a busy machine
+   * it looks alive for a while, and keeps its ports and locks.
+   */
+  public static void awaitKilled(OptionalLong pid) throws OperationFailed {
+    awaitEnd(pid, LAST_WAIT);
   }
 
   /** The last line of the log, for a member that does not run; stack traces are left out. */

@@ -35,12 +35,14 @@ final class FailoverScript {
     return primary;
   }
 
-  /** Starts all servers, and begins to watch. */
-  void begin() throws IOException {
-    for (PlainNamed named : servers) {
-      configure(named);
-      named.start();
-    }
+  /** Starts a server in the role that it has now. */
+  void start(PlainNamed named) throws IOException {
+    configure(named);
+    named.start();
+  }
+
+  /** Begins to watch. */
+  void begin() {
     thread = Thread.ofVirtual().start(this::watch);
   }
 
@@ -61,8 +63,7 @@ final class FailoverScript {
     if (named.equals(primary)) {
       named.seed();
     }
-    configure(named);
-    named.start();
+    start(named);
   }
 
   private void configure(PlainNamed named) throws IOException {

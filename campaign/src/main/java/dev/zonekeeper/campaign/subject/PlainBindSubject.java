@@ -52,14 +52,25 @@ public final class PlainBindSubject implements Subject {
       throws IOException, InterruptedException {
     PlainBindSubject subject = new PlainBindSubject(folder, basePort, zones);
     try {
-      subject.servers.getFirst().seed();
-      subject.script.begin();
-      subject.awaitServing();
+      subject.startAll();
       return subject;
     } catch (IOException | InterruptedException e) {
       subject.close();
       throw e;
     }
+  }
+
+  /**
+   * The primary first: a secondary that has asked it too early may put a NOTIFY aside until its
+   * next try, a minute later.
+   */
+  private void startAll() throws IOException, InterruptedException {
+    script.primary().seed();
+    for (PlainNamed named : servers) {
+      script.start(named);
+      awaitServing(named);
+    }
+    script.begin();
   }
 
   @Override
@@ -149,18 +160,21 @@ public final class PlainBindSubject implements Subject {
   }
 
   private boolean allServe() {
-    return servers.stream()
-        .allMatch(named ->
-            named.runs()
-                && zones.stream()
-                    .allMatch(zone -> ServerWatch.serial(named.server(), zone).isPresent()));
+    return servers.stream().allMatch(this::serves);
   }
 
-  private void awaitServing() throws IOException, InterruptedException {
+  private boolean serves(PlainNamed named) {
+    return named.runs()
+        && zones.stream().allMatch(zone -> ServerWatch.serial(named.server(), zone).isPresent());
+  }
+
+  private void awaitServing(PlainNamed named) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START.toNanos();
-    while (!allServe()) {
+    while (!serves(named)) {
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("not all serve all zones after " + START.toSeconds() + " s");
+        throw new IOException(
+            "%s does not serve all zones after %d s"
+                .formatted(named.server().name(), START.toSeconds()));
       }
       Thread.sleep(LOOK_AGAIN);
     }
@@ -170,7 +184,9 @@ public final class PlainBindSubject implements Subject {
   @Override
   public void show(Look look) throws IOException, InterruptedException {
     script.end();
-    awaitServing();
+    for (PlainNamed named : servers) {
+      awaitServing(named);
+    }
     look.at(script.primary().server());
     for (PlainNamed named : servers) {
       if (!named.equals(script.primary())) {
