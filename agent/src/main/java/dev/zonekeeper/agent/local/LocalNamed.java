@@ -369,7 +369,9 @@ public final class LocalNamed implements ZoneSource, LocalZones, NamedZones, Aut
 
   private Message apply(Message update, Exchanger way) throws IOException, InterruptedException {
     key().apply(update, null);
-    return new Message(server.unanswered().counting(way).exchange(update.toWire(), ANSWER_LIMIT));
+    try (var _ = server.standstills().atNamed(update.getQuestion().getName())) {
+      return new Message(server.unanswered().counting(way).exchange(update.toWire(), ANSWER_LIMIT));
+    }
   }
 
   /** Whether the zone's SOA record, and with it the serial, has a signature (RFC 4034). */

@@ -215,6 +215,7 @@ public final class JournalUpkeep {
   private void write(Name zone) throws IOException, InterruptedException {
     if (isJournalDamaged(zone)) {
       writer.writeAnd(zone, LONGEST_WRITING, () -> dropJournal(zone));
+      long _ = writer.write(zone, LONGEST_WRITING); // the agent's own changes do not stand still
       return;
     }
     long size = files.journalSize(zone);
@@ -222,7 +223,11 @@ public final class JournalUpkeep {
     sizeWhenSaved.put(zone, size);
   }
 
-  private void dropJournal(Name zone) throws IOException {
+  /** Not while named may have it open: that change would be in its memory alone. */
+  private void dropJournal(Name zone) throws IOException, InterruptedException {
+    if (!server.standstills().awaitNoChange(zone, LOOK_EVERY)) {
+      throw new IOException("named is still applying a change");
+    }
     corrupt.remove(journalName(zone));
     if (Files.exists(files.journal(zone))) {
       LOG.error(

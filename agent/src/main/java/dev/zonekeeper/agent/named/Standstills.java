@@ -71,8 +71,9 @@ public final class Standstills {
   }
 
   /**
-   * For who has a {@link #change}: to be closed when named has answered, however late, or is not
-   * expected to any more. Only the {@linkplain Reloads loading of the zone anew} waits for that.
+   * For who has a {@link #change}, or cannot wait for one: to be closed when named has answered,
+   * however late, or is not expected to any more. Only the {@linkplain Reloads loading of the zone
+   * anew} waits for that, and who takes its journal away.
    */
   public Turn atNamed(Name zone) {
     lock.lock();

@@ -298,10 +298,9 @@ public final class ZoneFiles {
         && (journal.size() < SHORTEST_JOURNAL || JournalNotes.isCutShort(journal(zone)));
   }
 
-  /** Moves the journal out of the way, of a zone whose file has all of it. */
+  /** Moves the journal out of the way. It counts as lost until the zone is written once more. */
   void dropJournal(Name zone, String reason) throws IOException {
     quarantine(journal(zone), zone.toString(), reason);
-    noteJournal(zone, true);
   }
 
   /** How long the zone's file is, in bytes; 0 if there is none. */

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -83,6 +84,35 @@ class JournalUpkeepTest {
     server.start();
     assertThat(server.zonesReady(ZoneRole.PRIMARY, List.of(ZONE), LIMIT)).isEmpty();
     assertThat(NamedFixture.serial(server, ZONE)).hasValue(3);
+  }
+
+  @Test
+  void itStaysWhileNamedMayStillPutAChangeIntoIt() throws Exception {
+    NamedSettings settings = fixture.settings("primary-0");
+    NameServer server = fixture.primary(settings);
+    ZoneFiles files = NamedFixture.files(settings);
+    JournalUpkeep upkeep = new JournalUpkeep(server, files, () -> Set.of(ZONE), _ -> false);
+    NamedFixture.addHost(server, "before", fixture.userKey);
+    upkeep.look();
+    Path journal = files.journal(ZONE);
+    try (FileChannel file = FileChannel.open(journal, StandardOpenOption.WRITE)) {
+      file.truncate(512);
+    }
+    Callable<Boolean> isThereAfterALook =
+        () -> {
+          upkeep.look();
+          return Files.exists(journal);
+        };
+
+    try (var _ = server.standstills().atNamed(ZONE)) {
+      await()
+          .atMost(LIMIT)
+          .until(() -> isThereAfterALook.call() && files.savedSerial(ZONE).orElse(0) == 2);
+      await().atMost(LIMIT).during(AS_LONG_AS_IT_TAKES).until(isThereAfterALook);
+    }
+
+    await().atMost(LIMIT).until(() -> !isThereAfterALook.call());
+    await("the file needs none").atMost(LIMIT).until(() -> !files.hasLostJournal(ZONE));
   }
 
   @Test
