@@ -48,7 +48,9 @@ class DeclaredZonesTest {
             "sixth.example",
             "www.sixth.example",
             "seventh.example",
-            "eighth.example");
+            "eighth.example",
+            "ninth.example",
+            "tenth.example");
     operator = OperatorOnApi.in(api, "platform", "shop", "guest");
     operator.serverElsewhere(server);
     operator.applyIn(
@@ -230,6 +232,48 @@ class DeclaredZonesTest {
             "zoneName: fifth.example, clusterRef: elsewhere, nameServers: [{hostname: ns1.fifth.example., ipv4Address: 192.0.2.53}]"));
     operator.awaitReason("DNSZone", "fifth", "NameInUse");
     assertThat(server.ask("ns1.fifth.example", "A")).containsExactly("192.0.2.99");
+  }
+
+  /** Gives a zone two name servers; returns its fields without them. */
+  private String withNameServers(String label) {
+    String zone = "zoneName: %s.example, clusterRef: elsewhere".formatted(label);
+    String servers =
+        """
+        , nameServers: [{hostname: a.%1$s.example., ipv4Address: 192.0.2.7, ipv6Address: '2001:db8::7'}, \
+        {hostname: b.%1$s.example., ipv4Address: 192.0.2.8}]\
+        """
+            .formatted(label);
+    operator.apply(manifest("DNSZone", label, zone + servers));
+    operator.awaitReason("DNSZone", label, "Served");
+    return zone;
+  }
+
+  private void assertNameServersAreThere(String zone) {
+    assertThat(server.ask(zone, "NS"))
+        .containsExactlyInAnyOrder("a." + zone + ".", "b." + zone + ".");
+    assertThat(server.ask("a." + zone, "A")).containsExactly("192.0.2.7");
+    assertThat(server.ask("a." + zone, "AAAA")).hasSize(1);
+    assertThat(server.ask("b." + zone, "A")).containsExactly("192.0.2.8");
+  }
+
+  @Test
+  void name_servers_that_are_not_set_any_more_stay_with_their_addresses() {
+    String without = withNameServers("ninth");
+
+    operator.apply(manifest("DNSZone", "ninth", without));
+
+    operator.awaitReason("DNSZone", "ninth", "Served");
+    assertNameServersAreThere("ninth.example");
+  }
+
+  @Test
+  void so_they_do_in_a_zone_that_outlives_its_resource() {
+    withNameServers("tenth");
+
+    operator.delete("DNSZone", "tenth");
+
+    operator.awaitGone("DNSZone", "tenth");
+    assertNameServersAreThere("tenth.example");
   }
 
   @ParameterizedTest

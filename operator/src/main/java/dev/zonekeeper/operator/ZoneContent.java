@@ -149,6 +149,7 @@ final class ZoneContent {
     Declared declared = goal.declared;
     ZoneCopy now = now(goal);
     disown(now);
+    leaveNameServers(declared);
     Difference difference = Difference.of(zone, declared, kept, goal.takesOver, now);
     Optional<SOARecord> head = goal.head.apply(now.soa());
     if (!declared.equals(last) || System.nanoTime() - refusedAt > TRY_AGAIN.toNanos()) {
@@ -208,13 +209,17 @@ final class ZoneContent {
         }
       }
     }
-    kept =
+    Kept after =
         kept.next(
             next,
             declared,
             nextParts,
             key -> refused.containsKey(key) || declared.inDoubt().contains(key),
             now);
+    if (!kept.sets().containsAll(after.sets())) {
+      after.checkSize(); // what is declared as the zone has it already needs no change
+    }
+    kept = after;
     last = declared;
     parts = nextParts;
     Map<SetKey, Refusal> notThere = new HashMap<>(refused);
@@ -255,6 +260,18 @@ final class ZoneContent {
   private void disown(ZoneCopy now) {
     kept = kept.without(unsure.stream().filter(one -> !now.has(one)).map(Change::key).toList());
     unsure = List.of();
+  }
+
+  /** They stay when none are declared any more, and would be of no use without their addresses. */
+  private void leaveNameServers(Declared declared) {
+    SetKey servers = new SetKey(zone, Type.NS);
+    if (kept.sets().contains(servers) && !declared.sets().containsKey(servers)) {
+      kept =
+          kept.without(
+              kept.of(ZoneClaims.OF_ZONE).orElse(Set.of()).stream()
+                  .filter(key -> !declared.sets().containsKey(key))
+                  .toList());
+    }
   }
 
   /** What the zone has at all names that matter, as it was when its serial was last another one. */

@@ -50,6 +50,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   /** Of a record: it may take the place of those that somebody else has put there. */
   private static final String TAKE_OVER = "zonekeeper.dev/take-over";
 
+  /** Before what a reverse zone says of a record of addresses. */
+  private static final String OF_PTR = "ptr: ";
+
   private static final Duration SOON = Duration.ofMillis(500);
   private static final Duration LATER = Duration.ofSeconds(5);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -393,17 +396,26 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       if (no != null) {
         all.putIfAbsent(
             record.getMetadata().getUid(),
-            new Verdict(record, false, no.reason(), "ptr: " + no.message()));
+            new Verdict(record, false, no.reason(), OF_PTR + no.message()));
       }
     }
     List<DnsRecord<?>> withNews =
         claims.addresses().stream()
-            .filter(record ->
-                !Objects.equals(
-                    verdicts.on(record, zone).orElse(null), all.get(record.getMetadata().getUid())))
+            .filter(record -> isNews(zone, record, all.get(record.getMetadata().getUid())))
             .toList();
     say(zone, claims.records(), all);
     withNews.forEach(resources::ring);
+  }
+
+  /**
+   * What was said of it is forgotten when the zone is not ready, and its status may still have it.
+   */
+  private boolean isNews(DnsZone zone, DnsRecord<?> address, Verdict now) {
+    return !Objects.equals(verdicts.on(address, zone).orElse(null), now)
+        || (now == null
+            && Conditions.find(address.getStatus(), Conditions.READY)
+                .filter(ready -> ready.getMessage().startsWith(OF_PTR))
+                .isPresent());
   }
 
   private void say(DnsZone zone, List<DnsRecord<?>> records, Map<String, Verdict> all) {
