@@ -61,12 +61,17 @@ public record ClusterStatus(
 
   /** Why there is no {@link #leader}, as a clause: one may lead, and be too busy to say so. */
   public String whyNoLeader() {
+    return silentHolder()
+        .map(member -> "%s holds the lease, but %s".formatted(member.name(), member.why()))
+        .orElse("nobody leads now");
+  }
+
+  /** Who holds the lease, and runs, and has not answered. */
+  Optional<MemberStatus> silentHolder() {
     return members.stream()
         .filter(member -> !member.answers() && member.agentPid() != null)
         .filter(member -> lease.filter(l -> l.isHeldBy(member.name())).isPresent())
-        .map(member -> "%s holds the lease, but %s".formatted(member.name(), member.why()))
-        .findFirst()
-        .orElse("nobody leads now");
+        .findFirst();
   }
 
   private Optional<MemberStatus> leading() {

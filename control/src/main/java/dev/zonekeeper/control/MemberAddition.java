@@ -50,7 +50,7 @@ public final class MemberAddition {
       throws IOException, OperationFailed {
     NewMember member = NewMember.of(folder, kind, name, basePort);
     StatusReader reader = new StatusReader(folder);
-    ClusterStatus status = reader.read();
+    ClusterStatus status = reader.readPatiently();
     if (status.leader().isEmpty()) {
       throw OperationFailed.refused(
           status.whyNoLeader()

@@ -67,7 +67,7 @@ public final class MemberRemoval {
     boolean isPrimary =
         member.kind() == ClusterFile.Kind.PRIMARY || stillCounts(folder.lease(), name).isPresent();
     if (isPrimary) {
-      ClusterStatus status = new StatusReader(folder).read();
+      ClusterStatus status = new StatusReader(folder).readPatiently();
       checkCanLeave(folder.cluster(), status, name);
       if (status.leader().equals(Optional.of(name))) {
         String next = new Switchover(folder, progress, clock).to(Optional.empty()).leader();

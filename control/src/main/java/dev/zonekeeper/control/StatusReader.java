@@ -54,6 +54,15 @@ public final class StatusReader {
     return new ClusterStatus(cluster, notUsed, place.lease(), members);
   }
 
+  /** The same for who needs the leader: one that is too busy to answer is asked twice more. */
+  ClusterStatus readPatiently() throws IOException, OperationFailed {
+    ClusterStatus status = read();
+    for (int i = 0; i < 2 && status.silentHolder().isPresent(); i++) {
+      status = read();
+    }
+    return status;
+  }
+
   private MemberStatus ask(ClusterFile.Member member) throws IOException {
     Place.Processes seen = place.processes(member);
     if (seen.silence().isPresent()) {

@@ -46,7 +46,7 @@ public final class Switchover {
    */
   public Result to(Optional<String> to) throws IOException, OperationFailed {
     StatusReader reader = new StatusReader(place);
-    String target = target(reader.read(), to);
+    String target = target(reader.readPatiently(), to);
     try (LeaseStore store = place.openLease()) {
       Lease asked = ask(store, Optional.of(target));
       awaitRole(place.named(target));
