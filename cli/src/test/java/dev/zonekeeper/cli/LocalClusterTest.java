@@ -1,6 +1,7 @@
 package dev.zonekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +46,13 @@ class LocalClusterTest {
   @BeforeEach
   void whole() throws Exception {
     assertThat(cli.run("local", "up").exitCode()).isZero();
-    if (!status().at("/leader").asText().equals("primary-0")) {
+    String leader =
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .pollDelay(Duration.ZERO)
+            .until(() -> status().at("/leader"), JsonNode::isTextual)
+            .asText();
+    if (!leader.equals("primary-0")) {
       assertThat(cli.run("switchover", "--to", "primary-0").exitCode()).isZero();
     }
   }

@@ -39,7 +39,7 @@ final class AbuseTest {
   @Test
   void nobody_who_writes_notices_and_nothing_is_left_of_it() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
     List<ClusterStatus.Member> members =
         List.of(before.member(before.leader()), before.member(before.standbys().getFirst()));
@@ -84,7 +84,7 @@ final class AbuseTest {
   @Test
   void one_address_that_takes_all_connections_and_their_memory_keeps_nobody_else_out() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
     ClusterStatus.Member leader = status.member(status.leader());
     Record large = record("long." + LocalCluster.ZONE, 65_280, new byte[60_000]);
@@ -119,7 +119,7 @@ final class AbuseTest {
   @Test
   void an_update_that_changes_too_many_records_at_once_is_refused_and_changes_nothing() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
     ClusterStatus.Member leader = status.member(status.leader());
     List<String> names =
@@ -152,7 +152,7 @@ final class AbuseTest {
   @Test
   void a_record_that_would_stop_its_zone_for_good_is_refused_and_the_largest_comes_to_all() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
     InetSocketAddress leader = status.member(status.leader()).dnsAddress();
     String name = "largest." + LocalCluster.ZONE;

@@ -33,7 +33,7 @@ final class BadMessagesTest {
 
   @BeforeEach
   void look() {
-    ClusterStatus status = EXTENSION.cluster().status();
+    ClusterStatus status = EXTENSION.cluster().awaitLeader();
     key = UpdateKey.read(Path.of(status.keyFile()));
     doors.add(status.member(status.leader()).dnsAddress());
     doors.add(status.member(status.standbys().getFirst()).dnsAddress());

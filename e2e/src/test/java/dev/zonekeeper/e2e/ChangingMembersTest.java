@@ -42,7 +42,7 @@ final class ChangingMembersTest {
 
       cluster.zonekeeper("member remove", cluster.leader()).expect(0);
       writers.awaitMore(SOME);
-      removeDead(cluster, cluster.status().standbys().getFirst());
+      removeDead(cluster, cluster.awaitLeader().standbys().getFirst());
       writers.awaitMore(SOME);
       cluster.zonekeeper("member add").expect(0);
       writers.awaitMore(SOME);

@@ -11,6 +11,7 @@ import dev.zonekeeper.control.ZoneRemoval;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -392,8 +393,8 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   private long serial() {
-    Map<String, Long> serials = cluster.status().member(cluster.leader()).serials();
-    return serials.get(zone);
+    ClusterStatus status = cluster.awaitLeader();
+    return status.member(status.leader()).serials().get(zone);
   }
 
   private static String manyAddresses() {

@@ -105,7 +105,7 @@ final class ClientPage {
 
   /** Not by the command line, which takes a second: the client would be elsewhere by then. */
   private void killWhoLeads() {
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     ClusterStatus.Member leader = status.member(status.leader());
     Stream.of(leader.agentPid(), leader.namedPid())
         .flatMap(pid -> ProcessHandle.of(pid).stream())

@@ -47,7 +47,7 @@ final class CommandLineErrorsTest {
 
   @Test
   void a_forced_failover_wants_both_words() {
-    String standby = EXTENSION.cluster().status().standbys().getFirst();
+    String standby = EXTENSION.cluster().awaitLeader().standbys().getFirst();
 
     assertThat(refused("failover --to " + standby).err()).contains("--force");
     assertThat(refused("failover --force --to " + standby).err()).contains("--accept-data-loss");
@@ -101,7 +101,7 @@ final class CommandLineErrorsTest {
   @Test
   void an_agent_that_cannot_finish_its_start_leaves_no_named_running() throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
-    String standby = cluster.status().standbys().getFirst();
+    String standby = cluster.awaitLeader().standbys().getFirst();
     cluster.kill(standby, What.AGENT, Signal.TERM);
     cluster.awaitStatus("it has ended", s -> s.member(standby).agentPid() == null);
     String settings = cluster.folder(standby).resolve("agent.json").toString();

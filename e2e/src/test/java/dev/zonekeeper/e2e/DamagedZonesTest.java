@@ -102,9 +102,8 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
 
     Updates.sendUntilTaken(
         leaderAddress(), () -> Updates.add(key, "goes-on." + LocalCluster.ZONE, ADDRESS));
-    assertThat(cluster.zonekeeper("local status").out())
-        .contains("cannot serve " + zone + ": ")
-        .contains("take the zone out, and add it from a good copy");
+    awaitWords("cannot serve " + zone + ": ");
+    awaitWords("take the zone out, and add it from a good copy");
     cluster.zonekeeper("zone remove", zone).expect(0);
     cluster.zonekeeper("zone add", zone).expect(0);
     write("anew");
@@ -294,9 +293,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
   }
 
   private Path journalOnceWhole(String member, String leader) throws IOException {
-    cluster.awaitStatus(
-        "named has all",
-        s -> s.member(member).serials().get(zone).equals(s.member(leader).serials().get(zone)));
+    cluster.awaitSameSerial(zone, member, leader);
     return filesOf(member).stream()
         .filter(f -> f.toString().endsWith(".jnl"))
         .findFirst()

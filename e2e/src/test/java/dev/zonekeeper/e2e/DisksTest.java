@@ -33,7 +33,7 @@ final class DisksTest {
   @Test
   void a_standbys_disk_thrown_away() {
     LocalCluster cluster = EXTENSION.cluster();
-    thrownAway(cluster, cluster.status().standbys().getFirst());
+    thrownAway(cluster, cluster.awaitLeader().standbys().getFirst());
   }
 
   @Test
@@ -69,7 +69,10 @@ final class DisksTest {
       await("it is known that the zone has a journal")
           .until(() -> !found(data.resolve("journals"), "example.com*").isEmpty());
       writers.awaitMore(SOME);
-      cluster.status().standbys().forEach(other -> cluster.kill(other, What.BOTH, Signal.KILL));
+      cluster
+          .awaitLeader()
+          .standbys()
+          .forEach(other -> cluster.kill(other, What.BOTH, Signal.KILL));
       cluster.kill(leader, What.BOTH, Signal.KILL);
 
       for (String folder : List.of("dyn", "journals")) { // as find -name '*.jnl' -delete does it
@@ -90,7 +93,7 @@ final class DisksTest {
   void a_standbys_change_log_lost_while_all_are_down() throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
     String leader = cluster.leader();
-    List<String> standbys = cluster.status().standbys();
+    List<String> standbys = cluster.awaitLeader().standbys();
     String damaged = standbys.getFirst();
     try (Writers writers = Writers.at(cluster)) {
       writers.awaitMore(SOME);
@@ -139,11 +142,11 @@ final class DisksTest {
   void a_disk_of_an_earlier_cluster_of_the_same_name_stays_out(@TempDir Path folder)
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
-    String member = cluster.status().standbys().getFirst();
+    String member = cluster.awaitLeader().standbys().getFirst();
     Path left = folder.resolve("left");
     try (LocalCluster earlier = LocalCluster.up("--secondaries", "0")) {
       while (earlier.awaitWhole().epoch() <= cluster.status().epoch()) {
-        String to = earlier.status().standbys().getFirst();
+        String to = earlier.awaitLeader().standbys().getFirst();
         earlier.zonekeeper("failover", "--force", "--accept-data-loss", "--to", to).expect(0);
       }
       earlier.down();
@@ -226,7 +229,7 @@ final class DisksTest {
   @Test
   void an_fsync_that_fails_at_the_leader(@TempDir Path folder) throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     ClusterStatus.Member leader = before.member(before.leader());
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
     AtomicInteger sent = new AtomicInteger();
@@ -276,7 +279,7 @@ final class DisksTest {
   @Test
   void a_standbys_disk_full_and_free_again() {
     LocalCluster cluster = EXTENSION.cluster();
-    String member = cluster.status().standbys().getLast();
+    String member = cluster.awaitLeader().standbys().getLast();
     try (SmallDisk disk = SmallDisk.under(cluster, member)) {
       filled(cluster, member, disk, disk::fill);
     }
@@ -285,7 +288,7 @@ final class DisksTest {
   @Test
   void the_leaders_disk_full_and_free_again() {
     LocalCluster cluster = EXTENSION.cluster();
-    String member = cluster.status().standbys().getFirst();
+    String member = cluster.awaitLeader().standbys().getFirst();
     try (SmallDisk disk = SmallDisk.under(cluster, member)) {
       for (Runnable fill : List.<Runnable>of(disk::fill, disk::useUpFiles)) {
         cluster.zonekeeper("switchover", "--to", member).expect(0);

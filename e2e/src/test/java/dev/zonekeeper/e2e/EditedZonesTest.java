@@ -149,7 +149,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
       await()
           .atMost(LocalCluster.HEALING)
           .until(() -> write(leaderAddress(), "yes").equals("NOERROR"));
-      assertThat(cluster.zonekeeper("local status").out()).contains("'AAA' is not a valid type");
+      awaitWords("'AAA' is not a valid type");
       cluster.zonekeeper("key add", "careful", "--zone", zone).expect(0);
     } finally {
       Files.writeString(file, before);
@@ -449,7 +449,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
         });
     InetSocketAddress leader = leaderAddress();
     await().atMost(LocalCluster.HEALING).until(() -> !write(leader, "probe").equals("NOTAUTH"));
-    List<String> standbys = cluster.status().standbys();
+    List<String> standbys = cluster.awaitLeader().standbys();
     try {
       standbys.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
 

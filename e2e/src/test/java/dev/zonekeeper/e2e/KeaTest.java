@@ -181,7 +181,7 @@ final class KeaTest {
   }
 
   private static void add(LocalCluster cluster, String name, String address) {
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     UpdateClient.NSUPDATE_UDP
         .send(
             status.member(status.leader()).dnsAddress(),

@@ -53,7 +53,7 @@ final class LeaderFaultsTest {
   @Test
   void named_killed() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     String old = before.leader();
     Long namedPid = before.member(old).namedPid();
     try (Writers writers = Writers.at(cluster)) {
@@ -111,7 +111,7 @@ final class LeaderFaultsTest {
   @Test
   void a_leader_that_slept_through_a_takeover_gives_up_what_it_alone_had() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     String old = before.leader();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
     String tail = "unacknowledged-tail." + ZONE;

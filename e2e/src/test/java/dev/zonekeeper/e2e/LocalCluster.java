@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -189,7 +190,12 @@ final class LocalCluster implements AutoCloseable {
   }
 
   String leader() {
-    return awaitStatus("somebody leads", s -> s.leader() != null).leader();
+    return awaitLeader().leader();
+  }
+
+  /** A status that has a leader: one that is slow to answer is in none. */
+  ClusterStatus awaitLeader() {
+    return awaitStatus("somebody leads", s -> s.leader() != null);
   }
 
   /** Polls the status until it satisfies the condition, which is put into words for the failure. */
@@ -212,6 +218,18 @@ final class LocalCluster implements AutoCloseable {
               .formatted(HEALING, inWords, status == null ? "" : status.ailments(), status),
           e);
     }
+  }
+
+  /** Waits until both answer, with the same serial of the zone. */
+  void awaitSameSerial(String zone, String member, String other) {
+    awaitStatus(
+        "%s has the serial of %s that %s has".formatted(member, zone, other),
+        s ->
+            serial(s, member, zone).filter(serial(s, other, zone).orElse(-1L)::equals).isPresent());
+  }
+
+  private static Optional<Long> serial(ClusterStatus status, String member, String zone) {
+    return Optional.ofNullable(status.member(member).serials()).map(all -> all.get(zone));
   }
 
   /** Waits until the cluster is as good as new. */

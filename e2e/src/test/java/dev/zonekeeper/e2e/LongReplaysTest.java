@@ -36,7 +36,7 @@ final class LongReplaysTest {
   @CsvSource({"z1.example, open", "z2.example, below.delegated", "z3.example, below.aliased"})
   void small_changes_in_large_rrsets_are_refused_before_no_member_can_replay_them(
       String zone, String label) {
-    ClusterStatus status = EXTENSION.cluster().status();
+    ClusterStatus status = EXTENSION.cluster().awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
     var leader = status.member(status.leader()).dnsAddress();
     Name away = Names.absolute("example.net");

@@ -27,7 +27,7 @@ final class OutagesTest {
   @Test
   void one_standby_down_and_back() {
     LocalCluster cluster = EXTENSION.cluster();
-    String standby = cluster.status().standbys().getFirst();
+    String standby = cluster.awaitLeader().standbys().getFirst();
     try (Writers writers = Writers.at(cluster)) {
       writers.awaitMore(SOME);
 
@@ -45,7 +45,7 @@ final class OutagesTest {
   @Test
   void two_down_stop_writes_and_not_reads_and_one_back_brings_writes_back() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
     ClusterStatus.Member leader = before.member(before.leader());
     List<String> standbys = before.standbys();
@@ -214,7 +214,7 @@ final class OutagesTest {
   @Test
   void a_member_that_is_not_in_sync_takes_over_only_when_an_operator_accepts_the_loss() {
     LocalCluster cluster = EXTENSION.cluster();
-    ClusterStatus before = cluster.status();
+    ClusterStatus before = cluster.awaitLeader();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
     ClusterStatus.Member behind = before.member(before.standbys().getFirst());
     cluster.kill(behind.name(), What.BOTH, Signal.KILL);
@@ -224,6 +224,7 @@ final class OutagesTest {
                 before.member(before.leader()).dnsAddress(), Updates.add(key, late, "192.0.2.1")))
         .isEqualTo("NOERROR");
     assertThat(cluster.status().inSync()).doesNotContain(behind.name());
+    cluster.awaitSameSerial(ZONE, "secondary-0", before.leader());
     List<String> lost = List.of(before.leader(), before.standbys().getLast());
     lost.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
     assertThat(cluster.zonekeeper("local wipe", behind.name()).err()).contains("the only copy");

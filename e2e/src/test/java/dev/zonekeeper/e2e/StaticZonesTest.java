@@ -38,7 +38,7 @@ final class StaticZonesTest {
     assertSameEverywhere(cluster, 2026121701);
 
     try (Writers writers = Writers.at(cluster)) {
-      ClusterStatus status = cluster.status();
+      ClusterStatus status = cluster.awaitLeader();
       for (String member : status.standbys()) {
         assertThat(update(status, member)).contains("status: REFUSED");
       }

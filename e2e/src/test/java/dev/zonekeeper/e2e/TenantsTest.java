@@ -91,7 +91,7 @@ final class TenantsTest {
 
   @Test
   void transfers_that_nobody_reads_leave_places_for_another_key() {
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     ClusterStatus.Member leader = status.member(status.leader());
     UpdateKey modest = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey greedy = UpdateKey.read(newKey("greedy", "--transfer"));
@@ -119,7 +119,7 @@ final class TenantsTest {
   /** named keeps those names for the transfer, and passes them all to look up one before them. */
   @Test
   void a_transfer_that_nobody_reads_is_ended_when_its_zone_has_lost_many_names() {
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     ClusterStatus.Member leader = status.member(status.leader());
     UpdateKey writer = UpdateKey.read(Path.of(status.keyFile()));
     UpdateKey slow = UpdateKey.read(newKey("slow", "--transfer"));
@@ -151,7 +151,7 @@ final class TenantsTest {
   @ParameterizedTest
   @ValueSource(ints = {Type.AXFR, Type.A})
   void versions_that_a_transfer_or_a_referral_keeps_go_before_they_are_too_many(int asked) {
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = cluster.awaitLeader();
     var leader = status.member(status.leader()).dnsAddress();
     UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
     String zone = ZONES.get(asked == Type.A ? 1 : 2);

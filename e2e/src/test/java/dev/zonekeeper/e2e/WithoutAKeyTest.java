@@ -180,7 +180,7 @@ final class WithoutAKeyTest {
   @ParameterizedTest
   @MethodSource("rows")
   void an_attempt_gets_what_the_table_says(Row row) {
-    ClusterStatus status = EXTENSION.cluster().status();
+    ClusterStatus status = EXTENSION.cluster().awaitLeader();
 
     assertAnswer(row, status.member(status.leader()), row.atGateway());
     assertAnswer(row, status.member(status.standbys().getFirst()), row.atGateway());
