@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,12 +42,13 @@ final class ClientKeys {
   private volatile Catalog served = Catalog.EMPTY;
   private final Set<Name> rolledBack = new HashSet<>();
   private final Revisions revisions = new Revisions();
-  private ClusterFile readFrom;
-  private ClusterKeys readBeside;
+  private final AtomicBoolean isBeingRead = new AtomicBoolean();
+  private volatile ClusterFile readFrom;
+  private volatile ClusterKeys readBeside;
   private Map<Name, TsigKey> keys = Map.of();
   private Map<Name, String> complaints = Map.of();
   private Set<Name> withIdleRules = Set.of();
-  private KeyRing ring = KeyRing.of(List.of());
+  private volatile KeyRing ring = KeyRing.of(List.of());
 
   /**
    * Reads nothing yet.
@@ -75,18 +77,35 @@ final class ClientKeys {
     return List.copyOf(keys.values());
   }
 
-  /** The same to look up. */
-  synchronized KeyRing ring() {
-    look();
+  /**
+   * The same to look up, as they were read last: no message waits for anybody's file. So a key is
+   * known here, or revoked, no later than {@link #all} tells named so.
+   */
+  KeyRing ring() {
+    if (isNews(cluster.get(), members.get()) && isBeingRead.compareAndSet(false, true)) {
+      Thread.ofPlatform().name("client-keys").daemon().start(this::lookAside);
+    }
     return ring;
+  }
+
+  private synchronized void lookAside() {
+    try {
+      look();
+    } finally {
+      isBeingRead.set(false);
+    }
   }
 
   /** The sources hand out another object when a key file has changed, and nothing else. */
   @SuppressWarnings("ReferenceEquality")
+  private boolean isNews(ClusterFile file, ClusterKeys ofMembers) {
+    return file != readFrom || ofMembers != readBeside;
+  }
+
   private void look() {
     ClusterFile now = cluster.get();
     ClusterKeys ofMembers = members.get();
-    if (now == readFrom && ofMembers == readBeside) {
+    if (!isNews(now, ofMembers)) {
       return;
     }
     readFrom = now;
@@ -161,7 +180,7 @@ final class ClientKeys {
     return name.equals(OF_THE_AGENT) || readBeside.find(name).isPresent();
   }
 
-  /** Each is read once: thousands of keys may be in one, and all updates wait meanwhile. */
+  /** Each is read once: thousands of keys may be in one. */
   private static final class KeyFiles {
     private final Map<Path, Map<Name, TsigKey>> read = new HashMap<>();
     private final Map<Path, IOException> unusable = new HashMap<>();

@@ -72,6 +72,7 @@ final class PrimaryMember
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("role").factory());
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final AtomicBoolean lookWaits = new AtomicBoolean();
+  private final AtomicBoolean refreshWaits = new AtomicBoolean();
 
   /**
    * Zones that this member could not serve when it was to lead, and that no leader has had since.
@@ -264,7 +265,17 @@ final class PrimaryMember
 
   /** Something has changed that named must be told: the cluster file, or a key. */
   void refresh() {
-    roleChanges.execute(() -> change(zones::refresh));
+    unlessItWaits(refreshWaits, () -> change(zones::refresh));
+  }
+
+  /** For work that does all that is due when it begins: a takeover must not wait for hundreds. */
+  private void unlessItWaits(AtomicBoolean waits, Runnable work) {
+    if (waits.compareAndSet(false, true)) {
+      roleChanges.execute(() -> {
+        waits.set(false);
+        work.run();
+      });
+    }
   }
 
   /** Serves later what could not be served, until it is interrupted. */
@@ -299,12 +310,7 @@ final class PrimaryMember
       roleChanges.execute(() -> change(named::applyAgain));
     }
     if (zones.isNews(request)) {
-      if (lookWaits.compareAndSet(false, true)) {
-        roleChanges.execute(() -> {
-          lookWaits.set(false);
-          look();
-        });
-      }
+      unlessItWaits(lookWaits, this::look);
     } else if (request.zoneId().isEmpty() && !zones.hasCatalog()) {
       roleChanges.execute(() -> change(zones::serveWishes));
     }

@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone;
@@ -20,6 +21,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +33,7 @@ import org.xbill.DNS.Name;
 /** A key that cannot be used is the matter of its client, and of nobody else. */
 class ClientKeysTest {
   @TempDir Path folder;
-  private ClusterFile file;
+  private volatile ClusterFile file;
   private int revision;
   private ClusterKeys members = ofMembers("demo-cluster");
   private final ClientKeys keys = new ClientKeys(() -> file, () -> members, "hmac-sha256"::equals);
@@ -129,6 +132,29 @@ class ClientKeysTest {
 
     assertThat(keys.all()).containsExactly(alice);
     assertThat(keys.ring().find(alice.name())).contains(alice);
+  }
+
+  @Test
+  void noMessageWaitsWhileFilesAreRead() throws Exception {
+    Semaphore turns = new Semaphore(1);
+    Predicate<String> slow =
+        _ -> {
+          turns.acquireUninterruptibly();
+          return true;
+        };
+    ClientKeys held = new ClientKeys(() -> file, () -> members, slow);
+    TsigKey alice = written("alice", "alice");
+    TsigKey bob = written("bob", "bob");
+    names("alice");
+    assertThat(held.all()).containsExactly(alice);
+
+    names("bob");
+
+    await().until(() -> held.ring().find(alice.name()).isPresent() && turns.hasQueuedThreads());
+    assertThat(held.ring().find(alice.name())).contains(alice);
+    turns.release();
+    await().until(() -> held.ring().find(bob.name()).isPresent());
+    assertThat(held.ring().find(alice.name())).isEmpty();
   }
 
   /** As after a rollback, which takes no zone away: its clients go on, too. */

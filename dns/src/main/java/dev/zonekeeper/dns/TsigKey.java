@@ -45,6 +45,9 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
   /** Enough for 2,000 keys; an agent's heap holds all words of such a file. */
   private static final int MOST_FILE_BYTES = 256 << 10;
 
+  /** Each costs as much as many keys, and a file has room for 50,000. */
+  private static final int MOST_MISTAKES = 1_000;
+
   /** To make one costs as much as to sign a short message. Nobody changes these. */
   private static final Map<TsigKey, Mac> READY = new ConcurrentHashMap<>();
 
@@ -96,7 +99,7 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
 
   /**
    * The keys of a file that several clients may share: after a mistake it is read on from the next
-   * key.
+   * key, up to the thousandth.
    *
    * @param onMistake told of each, in words
    * @throws IOException the file cannot be read, is larger than 256 KiB, or ends in a comment
@@ -243,12 +246,14 @@ public record TsigKey(Name name, String algorithm, byte[] secret) {
 
     List<TsigKey> keys(Consumer<String> onMistake) {
       List<TsigKey> keys = new ArrayList<>();
-      while (at < tokens.size()) {
+      int mistakes = 0;
+      while (at < tokens.size() && mistakes < MOST_MISTAKES) {
         int start = at;
         try {
           keys.add(key());
         } catch (IllegalArgumentException wrong) {
           onMistake.accept(wrong.getMessage());
+          mistakes++;
           at = start + 1;
           while (at < tokens.size() && !peeked().equals("key")) {
             at++;

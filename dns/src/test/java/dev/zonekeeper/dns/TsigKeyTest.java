@@ -75,6 +75,16 @@ class TsigKeyTest {
   }
 
   @Test
+  void a_file_is_read_up_to_its_thousandth_mistake() throws IOException {
+    String good = "key %s { algorithm hmac-sha256; secret c2VjcmV0; };";
+    Path file = file("key;".repeat(999) + good.formatted("a") + "key;" + good.formatted("b"));
+
+    assertThat(TsigKey.read(file, _ -> {}))
+        .extracting(TsigKey::name)
+        .containsExactly(Samples.name("a."));
+  }
+
+  @Test
   void a_broken_file_is_told_with_its_name_and_what_was_expected() throws IOException {
     assertBroken("key \"a\" { algorithm hmac-sha256; };", "needs an algorithm and a secret");
     assertBroken("key \"a\" { algorithm rot13; secret \"c2VjcmV0\"; };", "rot13 is not one of");
