@@ -2,6 +2,7 @@ package dev.zonekeeper.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ClusterOutline;
@@ -103,9 +104,12 @@ final class ClusterVolumes {
    * Reads the mounted volumes.
    *
    * @throws ConfigException they cannot be used, and there is nothing else to go by
+   * @throws IOException another agent runs on this disk, as beside a copy of its pod: that would go
+   *     by this one's older files
    */
   ClusterVolumes(PodEnvironment.Layout layout, LongSupplier nanoTime)
       throws IOException, ConfigException {
+    MemberHome.checkFree(layout.data());
     this.layout = layout;
     this.nanoTime = nanoTime;
     this.copiesFolder = layout.data().resolve(FOLDER);
@@ -320,15 +324,29 @@ final class ClusterVolumes {
   private boolean hasKeysOfBefore(Path copy) throws IOException {
     try {
       for (ClusterFile.Key key : watch(copy).current().keys()) {
-        Path before = inForce(layout).resolve(copy.relativize(key.file()));
-        if (!isKey(key.file()) && isKey(before)) {
-          Files.copy(before, key.file(), StandardCopyOption.REPLACE_EXISTING);
+        if (!isKey(key.file())) {
+          Optional<Path> before = before(key, copy);
+          if (before.isPresent()) {
+            Files.copy(before.get(), key.file(), StandardCopyOption.REPLACE_EXISTING);
+          }
         }
       }
       return true;
     } catch (ConfigException e) {
       return false; // more is wrong than a key
     }
+  }
+
+  /** The file that a key had; or the one that it was added with, before it came into the values. */
+  private Optional<Path> before(ClusterFile.Key key, Path copy)
+      throws IOException, ConfigException {
+    Stream<Path> added =
+        Additions.load(additions(copy)).keys().stream()
+            .filter(one -> one.name().equals(key.name()))
+            .flatMap(one -> one.file().stream());
+    return Stream.concat(Stream.of(inForce(layout).resolve(copy.relativize(key.file()))), added)
+        .filter(ClusterVolumes::isKey)
+        .findFirst();
   }
 
   private static boolean isKey(Path file) {

@@ -3,6 +3,7 @@ package dev.zonekeeper.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.dns.TsigKey;
@@ -280,6 +281,43 @@ class ClusterVolumesTest {
     assertThat(names(volumes)).containsExactly("example.org", "demo-update", "certbot");
     volumes.look(told(5), added("{\"version\": 1}", Map.of()));
     assertThat(names(volumes)).containsExactly("demo-update");
+  }
+
+  @Test
+  void anAddedKeyThatHasComeIntoTheValuesWithoutAFileHasItsSecretAlsoAtANewMember()
+      throws Exception {
+    TsigKey added = TsigKey.generate("demo-update", new SecureRandom());
+    Optional<Told> list =
+        added(
+            """
+            {"version": 1, "keys": [{"name": "demo-update", "file": "../added-keys/it.key"}]}
+            """,
+            Map.of("it.key", inBase64(added.statement())));
+    Files.delete(layout.volumes().resolve("keys/demo-update.key"));
+    ClusterVolumes volumes = volumes();
+    volumes.look(told(3, Map.of()), list);
+
+    pass(ClusterVolumes.SETTLED);
+
+    assertThatThrownBy(() -> volumes.look(told(3, Map.of()), list))
+        .hasMessageContaining("keys/demo-update.key: no such file");
+    assertThat(volumes.look(told(3, Map.of()), list)).isTrue();
+    assertThat(TsigKey.read(volumes.current().keys().getFirst().file())).containsExactly(added);
+  }
+
+  /** As in a copy of the pod, by kubectl debug. */
+  @Test
+  void aSecondAgentOnTheDiskChangesNothingThatTheFirstGoesBy() throws Exception {
+    ClusterVolumes volumes = volumes();
+    try (var _ = MemberHome.open("demo-primary-0", layout.data(), new SecureRandom())) {
+      Optional<Told> added = zoneAndKey();
+      volumes.look(told(5), added);
+
+      assertThatThrownBy(this::volumes).hasMessageContaining("another agent runs on");
+
+      assertThat(volumes.look(told(5), added)).isFalse();
+      assertThat(volumes.current().primaries()).isEqualTo(5);
+    }
   }
 
   @Test

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberHome implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberHome.class);
+  private static final String LOCK = "lock";
   private static final String MEMBER_FILE = "member.json";
 
   private final String member;
@@ -63,8 +64,31 @@ public final class MemberHome implements AutoCloseable {
    */
   public static MemberHome open(String member, Path data, SecureRandom random) throws IOException {
     Files.createDirectories(data.resolve("dyn"));
+    FileLock lock = lock(data);
+    MemberHome home = new MemberHome(member, data, lock.channel(), lock, random);
+    try {
+      home.load();
+    } catch (IOException e) {
+      home.close();
+      throw e;
+    }
+    return home;
+  }
+
+  /**
+   * For who has to change something in the folder before it can be {@linkplain #open opened}.
+   *
+   * @throws IOException another agent uses it
+   */
+  public static void checkFree(Path data) throws IOException {
+    if (Files.exists(data.resolve(LOCK))) {
+      lock(data).channel().close();
+    }
+  }
+
+  private static FileLock lock(Path data) throws IOException {
     FileChannel channel =
-        FileChannel.open(data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel.open(data.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     FileLock lock = null;
     try {
       lock = channel.tryLock();
@@ -75,14 +99,7 @@ public final class MemberHome implements AutoCloseable {
       channel.close();
       throw new IOException("another agent runs on " + data);
     }
-    MemberHome home = new MemberHome(member, data, channel, lock, random);
-    try {
-      home.load();
-    } catch (IOException e) {
-      home.close();
-      throw e;
-    }
-    return home;
+    return lock;
   }
 
   /** Whether another member's data folder has a copy of a lease, or is too damaged to tell. */
