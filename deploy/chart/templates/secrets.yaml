@@ -46,6 +46,17 @@ type: Opaque
 {{- $there = merge (dict $file (index $addedKeys (base .file))) $there }}
 {{- end }}
 {{- end }}
+{{- /* So does one that a rollback has taken away. Before the first upgrade that Secret is of another installation. */}}
+{{- $latest := printf "%s-latest" $name }}
+{{- if gt .Release.Revision 2 }}
+{{- $there = merge (dict) $there ((lookup "v1" "Secret" .Release.Namespace $latest).data | default dict) }}
+{{- end }}
+{{- $data := dict }}
+{{- range .Values.keys.clients }}
+{{- $file := printf "%s.key" .name }}
+{{- $new := include "zonekeeper.key" (dict "name" .name "secret" (.secret | default (randBytes 32))) | b64enc }}
+{{- $_ := set $data $file (ternary (index $there $file | default $new) $new (empty .secret)) }}
+{{- end }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -57,14 +68,21 @@ metadata:
     {{- include "zonekeeper.kept" . | nindent 4 }}
 type: Opaque
 data:
-  {{- range .Values.keys.clients }}
-  {{- $file := printf "%s.key" .name }}
-  {{- if .secret }}
-  {{ $file }}: {{ include "zonekeeper.key" (dict "name" .name "secret" .secret) | b64enc }}
-  {{- else }}
-  {{ $file }}: {{ index $there $file | default (include "zonekeeper.key" (dict "name" .name "secret" (randBytes 32)) | b64enc) }}
-  {{- end }}
-  {{- else }}
-  {}
-  {{- end }}
+  {{- toYaml $data | nindent 2 }}
+{{- if .Release.IsUpgrade }}
+---
+# The same as the latest upgrade had them. It is a hook so that no rollback changes it.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $latest }}
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "zonekeeper.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/hook: pre-upgrade
+type: Opaque
+data:
+  {{- toYaml $data | nindent 2 }}
+{{- end }}
 {{- end }}
