@@ -43,12 +43,12 @@
 {{- $release := .root.Release -}}
 {{- $values := .root.Values -}}
 {{- $secret := include "zonekeeper.keysSecret" .root -}}
-{{- if $values.keys.existingSecret -}}
 {{- $primaries := lookup "apps/v1" "StatefulSet" $release.Namespace (printf "%s-primary" (include "zonekeeper.cluster" .root)) -}}
 {{- $mounted := "" -}}
 {{- range dig "spec" "template" "spec" "volumes" list $primaries -}}
 {{- if eq .name "keys" -}}{{- $mounted = dig "secret" "secretName" "" . -}}{{- end -}}
 {{- end -}}
+{{- if $values.keys.existingSecret -}}
 {{- $next := (lookup "v1" "Secret" $release.Namespace $secret).data | default dict -}}
 {{- range .keys -}}
 {{- if and $mounted (ne $mounted $secret) (not (hasKey $next (printf "%s.key" .name))) -}}
@@ -61,7 +61,12 @@
 {{- range .keys -}}
 {{- $names = append $names .name -}}
 {{- end -}}
+{{- $inUse := (lookup "v1" "Secret" $release.Namespace ($mounted | default $secret)).data | default dict -}}
 {{- range $values.keys.clients -}}
+{{- $file := printf "%s.key" .name -}}
+{{- if and (has .name $names) (not .secret) (hasKey $there $file) (hasKey $inUse $file) (ne (index $there $file) (index $inUse $file)) -}}
+{{- fail (printf "keys.existingSecret: clients have the key %s of Secret %s, and %s has another of that name. Put theirs there first, or say its secret in the values (keys.clients: secret)" .name $mounted $secret) -}}
+{{- end -}}
 {{- if and (has .name $names) (not .secret) (not (hasKey $there (printf "%s.key" .name))) -}}
 {{- fail (printf "keys.clients: clients have the key %s, and it is not in the Secret %s. A new one would lock them out. If it was deleted, bring it back as it was: helm -n %s rollback %s REVISION, with the one that helm -n %s history %s calls deployed. For a new one, or one from another Secret, say its secret in the values (keys.clients: secret)" .name $secret $release.Namespace $release.Name $release.Namespace $release.Name) -}}
 {{- end -}}

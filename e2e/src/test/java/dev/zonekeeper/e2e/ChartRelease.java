@@ -127,6 +127,15 @@ final class ChartRelease implements AutoCloseable {
                 .formatted(inSync)));
   }
 
+  /** Makes a Secret of one's own, with such data. */
+  void secret(String name, String data) throws IOException {
+    api.put(
+        "/api/v1/namespaces/dns/secrets/" + name,
+        yaml(
+            "{apiVersion: v1, kind: Secret, metadata: {name: %s}, data: %s}"
+                .formatted(name, data)));
+  }
+
   /** The same, with members that run: they have the keys that there are. */
   ChartRelease running() throws IOException {
     put("StatefulSet", "demo-primary", "status: {readyReplicas: 3}");

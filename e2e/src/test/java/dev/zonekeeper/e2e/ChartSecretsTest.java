@@ -209,6 +209,23 @@ final class ChartSecretsTest {
     }
   }
 
+  @Test
+  void so_is_the_chart_s_own_when_it_has_those_of_an_earlier_time() throws IOException {
+    try (ChartRelease release = ChartRelease.with().running()) {
+      String certbot = data(release, "demo-keys", "certbot.key");
+      release.secret("our-keys", "{demo-update.key: bmV3, certbot.key: '%s'}".formatted(certbot));
+      release.install("keys: {existingSecret: our-keys}");
+
+      assertThatThrownBy(release::install)
+          .hasMessageContaining(
+              "the key demo-update of Secret our-keys, and demo-keys has another");
+
+      release.put("Secret", "demo-keys", "data: {demo-update.key: bmV3}");
+      release.install();
+      assertThat(data(release, "demo-keys", "demo-update.key")).isEqualTo("bmV3");
+    }
+  }
+
   private TsigKey key(ChartRelease release, String secret, String file) throws IOException {
     List<TsigKey> keys = keys(release, secret, file);
     assertThat(keys).hasSize(1);
