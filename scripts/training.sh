@@ -89,10 +89,13 @@ train_elect() {
   "$JAVA_HOME/bin/java" -cp "$dist/lib/*" dev.zonekeeper.elect.kubernetes.Rehearsal \
     "$folder/keys" rehearsal "$folder/port" &
   server=$!
-  until [ -s "$folder/port" ]; do sleep 0.1; done
+  until [ -s "$folder/port" ]; do
+    kill -0 "$server" || return
+    sleep 0.1
+  done
   elect_arguments "$folder/elect.args" "-XX:AOTConfiguration=$folder/elect.noted" -XX:AOTMode=record
   KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=$(cat "$folder/port") POD_NAME=it POD_NAMESPACE=it \
-    "$elect" "$JAVA_HOME/bin/java" "$folder/elect.args" --service-account "$folder" --lease it \
+    timeout --foreground -k 60 300 "$elect" "$JAVA_HOME/bin/java" "$folder/elect.args" --service-account "$folder" --lease it \
     --http 127.0.0.1:0 --retry-period 0.2 -- sleep 3 || true
   kill "$server"
   if cached elect "$folder"; then elect_arguments "$dist/elect.args" "-XX:AOTCache=$dist/elect.aot"; fi

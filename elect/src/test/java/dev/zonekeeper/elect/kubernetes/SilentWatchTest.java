@@ -12,14 +12,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,23 +29,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With an API server whose watches never say a word, as when its machine has gone. */
 class SilentWatchTest {
-  private static final String PASSWORD = "by-hand";
   private static final Duration TWO_LEASES = Duration.ofSeconds(30);
 
-  @TempDir private Path account;
+  private Account account;
   private final AtomicInteger watches = new AtomicInteger();
   private final AtomicInteger lists = new AtomicInteger();
   private HttpsServer server;
   private volatile String chosen = "web-0";
 
   @BeforeEach
-  void aServer() throws Exception {
-    keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=it", "-ext", "san=ip:127.0.0.1");
-    keytool("-exportcert", "-file", "ca.crt");
-    Files.writeString(account.resolve("token"), "it");
-    char[] password = PASSWORD.toCharArray();
+  void aServer(@TempDir Path folder) throws Exception {
+    account = Account.madeIn(folder);
+    char[] password = Account.PASSWORD.toCharArray();
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(KeyStore.getInstance(account.resolve("keys").toFile(), password), password);
+    keys.init(KeyStore.getInstance(account.keys().toFile(), password), password);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), null, null);
     server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 16);
@@ -60,14 +54,6 @@ class SilentWatchTest {
   @AfterEach
   void close() {
     server.stop(0);
-  }
-
-  private void keytool(String... words) throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin/keytool").toString());
-    command.addAll(List.of(words));
-    command.addAll(List.of("-keystore", "keys", "-storepass", PASSWORD));
-    assertThat(new ProcessBuilder(command).directory(account.toFile()).start().waitFor()).isZero();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -91,13 +77,7 @@ class SilentWatchTest {
   }
 
   private Api api() throws IOException {
-    Map<String, String> pod =
-        Map.of(
-            "KUBERNETES_SERVICE_HOST",
-            "127.0.0.1",
-            "KUBERNETES_SERVICE_PORT",
-            Integer.toString(server.getAddress().getPort()));
-    return Api.ofPod(pod, account, TWO_LEASES);
+    return account.apiOf(server, TWO_LEASES);
   }
 
   /** As it does when it cannot start another one. */
