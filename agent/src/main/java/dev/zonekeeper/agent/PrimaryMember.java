@@ -34,7 +34,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,8 +70,8 @@ final class PrimaryMember
   private final ExecutorService roleChanges =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("role").factory());
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final AtomicBoolean lookWaits = new AtomicBoolean();
-  private final AtomicBoolean refreshWaits = new AtomicBoolean();
+  private final Chore looking = new Chore(roleChanges, this::look);
+  private final Chore refreshing = new Chore(roleChanges, this::refreshNow);
 
   /**
    * Zones that this member could not serve when it was to lead, and that no leader has had since.
@@ -265,17 +264,11 @@ final class PrimaryMember
 
   /** Something has changed that named must be told: the cluster file, or a key. */
   void refresh() {
-    unlessItWaits(refreshWaits, () -> change(zones::refresh));
+    refreshing.isDue();
   }
 
-  /** For work that does all that is due when it begins: a takeover must not wait for hundreds. */
-  private void unlessItWaits(AtomicBoolean waits, Runnable work) {
-    if (waits.compareAndSet(false, true)) {
-      roleChanges.execute(() -> {
-        waits.set(false);
-        work.run();
-      });
-    }
+  private void refreshNow() {
+    change(zones::refresh);
   }
 
   /** Serves later what could not be served, until it is interrupted. */
@@ -310,7 +303,7 @@ final class PrimaryMember
       roleChanges.execute(() -> change(named::applyAgain));
     }
     if (zones.isNews(request)) {
-      unlessItWaits(lookWaits, this::look);
+      looking.isDue();
     } else if (request.zoneId().isEmpty() && !zones.hasCatalog()) {
       roleChanges.execute(() -> change(zones::serveWishes));
     }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,7 @@ final class SecondaryMember implements NamedKeeper.Listener {
   /** Catalogs that the leader has told of and that are not served yet. */
   private final AtomicInteger looks = new AtomicInteger();
 
-  private final AtomicBoolean lookWaits = new AtomicBoolean();
+  private final Chore looking = new Chore(changes, () -> zones.attempt(zones::look));
 
   private volatile boolean hadZones;
   private int caughtUpZones;
@@ -108,12 +107,7 @@ final class SecondaryMember implements NamedKeeper.Listener {
           looks.decrementAndGet();
         });
       } else if (zones.isNews(request)) {
-        if (lookWaits.compareAndSet(false, true)) {
-          changes.execute(() -> {
-            lookWaits.set(false);
-            zones.attempt(zones::look);
-          });
-        }
+        looking.isDue();
       } else if (request.zoneId().isEmpty() && !zones.hasCatalog()) {
         changes.execute(
             () -> zones.attempt(zones::serveWishes)); // the leader is of an earlier version

@@ -198,12 +198,6 @@ public final class PlainBindSubject implements Subject {
   @Override
   public void close() throws IOException {
     script.end();
-    try {
-      for (PlainNamed named : servers) {
-        named.kill();
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    }
+    servers.forEach(PlainNamed::killForGood);
   }
 }

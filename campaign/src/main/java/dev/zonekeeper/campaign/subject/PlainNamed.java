@@ -20,7 +20,8 @@ final class PlainNamed {
   private final Server server;
   private final List<Name> zones;
   private final List<TsigKey> keys;
-  private Process process;
+  private volatile Process process;
+  private boolean isGone;
 
   PlainNamed(String name, Path home, int port, List<Name> zones, List<TsigKey> keys)
       throws IOException {
@@ -100,8 +101,9 @@ final class PlainNamed {
     return process != null && process.isAlive();
   }
 
-  void start() throws IOException {
-    if (runs()) {
+  /** Faults are healed side by side, and also while the campaign is being interrupted. */
+  synchronized void start() throws IOException {
+    if (isGone || runs()) {
       return;
     }
     process =
@@ -134,6 +136,14 @@ final class PlainNamed {
   void kill() throws IOException, InterruptedException {
     signal("KILL");
     awaitEnd();
+  }
+
+  /** Kills it, and nobody starts it again. */
+  synchronized void killForGood() {
+    isGone = true;
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+    }
   }
 
   /** Throws its zones away. */
