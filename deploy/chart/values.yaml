@@ -131,7 +131,8 @@ ipFamilies: []
 
 # Where updates go: Service <c>-rw.
 rw:
-  # any: all ready primaries; each passes updates on to the leader. leader: the leader alone, by its pod's label.
+  # any: all ready primaries; each passes updates on to the leader. leader: the leader alone, by its pod's label,
+  # also while its node's kubelet is silent and the pod passes for not ready.
   endpoint: any
   # ClusterIP, NodePort or LoadBalancer.
   type: ClusterIP

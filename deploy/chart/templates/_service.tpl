@@ -75,11 +75,13 @@ metadata:
 spec:
   type: {{ .type }}
   {{- include "zonekeeper.families" (dict "root" .root "ranges" (ternary .service.loadBalancerSourceRanges list $balanced)) | nindent 2 }}
-  publishNotReadyAddresses: false
+  {{- /* A leader that works keeps the lead, also when its kubelet is silent and its pod passes for not ready. */}}
+  {{- $toLeader := eq (default "any" .service.endpoint) "leader" }}
+  publishNotReadyAddresses: {{ $toLeader }}
   selector:
     {{- include "zonekeeper.selector" .root | nindent 4 }}
     zonekeeper.dev/kind: {{ .kind }}
-    {{- if eq (default "any" .service.endpoint) "leader" }}
+    {{- if $toLeader }}
     zonekeeper.dev/role: leader
     {{- end }}
   {{- if ne .type "ClusterIP" }}

@@ -78,6 +78,16 @@ final class ChartServicesTest {
     }
   }
 
+  /** Kubernetes calls all pods of a node not ready whose kubelet is silent, and they work on. */
+  @Test
+  void the_leader_alone_gets_updates_also_when_it_passes_for_not_ready() throws IOException {
+    try (ChartRelease release = ChartRelease.with("rw: {endpoint: leader}")) {
+      String field = "/spec/publishNotReadyAddresses";
+      assertThat(release.get("Service", "demo-rw").at(field).asBoolean()).isTrue();
+      assertThat(release.get("Service", "demo-ro").at(field).asBoolean()).isFalse();
+    }
+  }
+
   @Test
   void a_node_port_is_the_same_for_both_protocols() throws IOException {
     try (ChartRelease release = ChartRelease.with("rw: {type: NodePort, nodePort: 30053}")) {
