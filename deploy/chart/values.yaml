@@ -233,6 +233,7 @@ stopDelaySeconds: 5
 minReadySeconds: 0
 
 # Of the pods. A change restarts them.
+podLabels: {}
 podAnnotations:
   prometheus.io/scrape: "true"
   prometheus.io/port: "8053"

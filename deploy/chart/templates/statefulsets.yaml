@@ -4,6 +4,11 @@
 {{- range $name, $value := .Values.timing }}
 {{- $_ := set $annotations (printf "timing.zonekeeper.dev/%s" $name) (toString (int $value)) }}
 {{- end }}
+{{- range $label, $_ := .Values.podLabels }}
+{{- if or (hasPrefix "zonekeeper.dev/" $label) (hasKey (include "zonekeeper.selector" $ | fromYaml) $label) }}
+{{- fail (printf "podLabels: %s is Zonekeeper's own" $label) }}
+{{- end }}
+{{- end }}
 {{- range $kind := list "primary" "secondary" }}
 {{- $set := ternary $.Values.primaries $.Values.secondaries (eq $kind "primary") }}
 ---
@@ -36,6 +41,9 @@ spec:
       labels:
         {{- include "zonekeeper.selector" $ | nindent 8 }}
         zonekeeper.dev/kind: {{ $kind }}
+        {{- with $.Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       {{- with $annotations }}
       annotations:
         {{- toYaml . | nindent 8 }}

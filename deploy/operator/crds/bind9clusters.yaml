@@ -319,6 +319,11 @@ spec:
                   javaOptions:
                     description: "More options for the agents' java, with spaces between them."
                     type: string
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: "Labels beside their own, such as a policy asks for."
+                    type: object
                   nodeSelector:
                     additionalProperties:
                       type: string

@@ -26,6 +26,8 @@ final class ChartValuesTest {
         "rw: {type: nodeport}                                             | type",
         "rw: {nodePort: 30053}                                            | rw.nodePort",
         "rw: {endpoint: all}                                              | endpoint",
+        "podLabels: {zonekeeper.dev/role: leader}                         | podLabels: zonekeeper.dev/role is Zonekeeper's own",
+        "podLabels: {app.kubernetes.io/instance: other}                   | podLabels: app.kubernetes.io/instance is Zonekeeper's own",
         "ro: {endpoint: leader}                                           | endpoint",
         "rw: {loadBalancerSourceRanges: [anywhere]}                       | loadBalancerSourceRanges",
         "image: {repository: ''}                                          | image.repository",

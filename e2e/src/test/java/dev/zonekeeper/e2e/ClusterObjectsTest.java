@@ -122,6 +122,7 @@ class ClusterObjectsTest {
         storage: {size: 3Gi, storageClassName: fast}
         timing: {leaseMillis: 9000}
         pods:
+          labels: {team: dns}
           annotations: {who: me}
           nodeSelector: {disk: fast}
           tolerations: [{key: dns, operator: Exists, effect: NoSchedule}]
@@ -154,6 +155,7 @@ class ClusterObjectsTest {
           loadBalancerIP: 192.0.2.7
           loadBalancerSourceRanges: [192.0.2.0/24]
         ro: {type: NodePort, nodePort: 30053}
+        podLabels: {team: dns}
         podAnnotations:
           {who: me, prometheus.io/scrape: null, prometheus.io/port: null, prometheus.io/path: null}
         nodeSelector: {disk: fast}

@@ -34,6 +34,13 @@ public final class ApiFailure extends IOException {
     return code == 403;
   }
 
+  /**
+   * As {@link #isForbidden}, or with the code that policies and webhooks say no with by default.
+   */
+  boolean isDenied() {
+    return isForbidden() || code == 400 || code == 422;
+  }
+
   /** There is no such object. */
   boolean isNotFound() {
     return code == 404;

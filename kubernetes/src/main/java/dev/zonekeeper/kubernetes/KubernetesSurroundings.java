@@ -102,7 +102,13 @@ public final class KubernetesSurroundings implements Surroundings {
             environment.pod(),
             environment.addresses(),
             this::badClusterFile);
-    this.roles = new RoleOnPods(api, environment.namespace(), environment.pod(), pods);
+    this.roles =
+        new RoleOnPods(
+            api,
+            environment.namespace(),
+            environment.pod(),
+            pods,
+            why -> tellOfPod(Events.Weight.WARNING, "LabelForbidden", why));
     this.givingBack =
         new GivingBack(
             () -> ClusterVolumes.inForce(layout),

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ final class RoleOnPods implements Closeable {
   private final String namespace;
   private final String own;
   private final ClusterPods pods;
+  private final Consumer<String> onDenied;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Map<String, Long> lastTaken = new HashMap<>();
@@ -47,9 +49,15 @@ final class RoleOnPods implements Closeable {
   private long writtenAt;
   private boolean woken;
   private boolean away;
+  private boolean denied;
 
-  /** Begins to work. */
-  RoleOnPods(Api api, String namespace, String own, ClusterPods pods) {
+  /**
+   * Begins to work.
+   *
+   * @param onDenied told why, when the API server begins to say no
+   */
+  RoleOnPods(Api api, String namespace, String own, ClusterPods pods, Consumer<String> onDenied) {
+    this.onDenied = onDenied;
     this.api = api;
     this.namespace = namespace;
     this.own = own;
@@ -90,11 +98,16 @@ final class RoleOnPods implements Closeable {
           keepOnce();
           pause.shorten();
           away = false;
+          denied = false;
           await();
         } catch (IOException | RuntimeException e) {
           if (!away) {
             LOG.warn("the pod's role is not shown yet: {}", e.getMessage());
             away = true;
+          }
+          if (!denied && e instanceof ApiFailure no && no.isDenied()) {
+            denied = true;
+            onDenied.accept(no.getMessage());
           }
           pause.take();
         }

@@ -670,6 +670,19 @@ class KubernetesSurroundingsTest {
   }
 
   @Test
+  void aLabelThatItMayNotWriteIsAnEventOfThePod() throws Exception {
+    pod(SELF, "");
+    plane.changeTheChartsRole(admin, "/rules/6/verbs/2", "none");
+    open.add(() -> plane.changeTheChartsRole(admin, "/rules/6/verbs/2", "patch"));
+    await().atMost(SOON).until(() -> !plane.allows("patch", "pods", SELF));
+
+    KubernetesSurroundings _ = surroundings();
+
+    await().atMost(SOON).until(() -> !events("Pod", "LabelForbidden").isEmpty());
+    assertThat(events("Pod", "LabelForbidden").getFirst().getMessage()).contains("403", SELF);
+  }
+
+  @Test
   void theRoleGivesNothingElse() throws Exception {
     try (Api api = Api.of(plane.as(ControlPlane.AGENT, plane.port()), Duration.ofSeconds(2))) {
       for (String path :

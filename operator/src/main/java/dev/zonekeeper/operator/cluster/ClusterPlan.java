@@ -179,7 +179,7 @@ public record ClusterPlan(
 
   Pods pods() {
     return spec.pods() == null
-        ? new Pods(null, null, null, null, null, null, null, null, null)
+        ? new Pods(null, null, null, null, null, null, null, null, null, null)
         : spec.pods();
   }
 
@@ -215,6 +215,23 @@ public record ClusterPlan(
   Map<String, String> selector(Kind kind) {
     Map<String, String> labels = selector();
     labels.put("zonekeeper.dev/kind", kind.word);
+    return labels;
+  }
+
+  /**
+   * What a pod begins with.
+   *
+   * @throws IllegalArgumentException the resource asks for one that Services and members go by
+   */
+  Map<String, String> podLabels(Kind kind) {
+    Map<String, String> labels = selector(kind);
+    orElse(pods().labels(), Map.<String, String>of())
+        .forEach((label, value) -> {
+          if (label.startsWith("zonekeeper.dev/") || labels.putIfAbsent(label, value) != null) {
+            throw new IllegalArgumentException(
+                "pods.labels: %s is Zonekeeper's own".formatted(label));
+          }
+        });
     return labels;
   }
 

@@ -65,7 +65,7 @@ final class Members {
         .withVolumeClaimTemplates(claims())
         .editTemplate()
         .withNewMetadata()
-        .withLabels(plan.selector(kind))
+        .withLabels(plan.podLabels(kind))
         .withAnnotations(annotations())
         .endMetadata()
         .withNewSpecLike(scheduling.on(pod))

@@ -158,6 +158,8 @@ public record Bind9ClusterSpec(
   /** Their common fields. A change restarts them, one after the other. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Pods(
+      @JsonPropertyDescription("Labels beside their own, such as a policy asks for.")
+          Map<String, String> labels,
       Map<String, String> annotations,
       Map<String, String> nodeSelector,
       List<Toleration> tolerations,

@@ -38,6 +38,18 @@ class ConfigurationTest {
         .contains("\"revision\" : 2");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"zonekeeper.dev/role", "app.kubernetes.io/instance"})
+  void pods_get_no_label_that_services_go_by(String label) {
+    Bind9ClusterSpec spec =
+        Serialization.unmarshal(
+            "pods: {labels: {%s: leader}}".formatted(label), Bind9ClusterSpec.class);
+    ClusterPlan plan = new ClusterPlan("dns", "demo", spec, "image", "home");
+
+    assertThatThrownBy(() -> plan.podLabels(ClusterPlan.Kind.PRIMARY))
+        .hasMessage("pods.labels: %s is Zonekeeper's own", label);
+  }
+
   private static ConfigMap file(String nameServer, ConfigMap before) {
     Bind9ClusterSpec spec =
         Serialization.unmarshal(
