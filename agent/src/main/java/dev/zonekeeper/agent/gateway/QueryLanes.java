@@ -90,6 +90,8 @@ final class QueryLanes {
     Optional<Name> zone = zones.of(query.name());
     if (query.type() == Type.SOA && zone.filter(query.name()::equals).isPresent()) {
       try (var _ = wide.enter(asker, message.length)) {
+        // While named does not have it, the name is one of the zone above, and may cost anything.
+        commits.failUnlessServed(query.name());
         return references.asking(Set.of(query.name()), named).exchange(message, timeout);
       }
     }

@@ -100,6 +100,16 @@ class QueryLanesTest {
     assertThatThrownBy(late::get).hasCauseInstanceOf(NotCommittedException.class);
   }
 
+  /** named may answer it from the zone above, and no lane would hold it back. */
+  @Test
+  void theSoaRecordOfAZoneThatIsBeingMadeIsNotAskedFor() {
+    commits.hide(ONE);
+    answers.release();
+
+    assertThatThrownBy(ask(ONE, Type.SOA)::get).hasCauseInstanceOf(NotCommittedException.class);
+    assertThat(answers.availablePermits()).isOne();
+  }
+
   /** How many of many named gets, once all places are free. */
   private int atOnce(Name zone) throws Exception {
     await().until(() -> lanes.crowd().inFlight() == 0);
@@ -127,7 +137,11 @@ class QueryLanesTest {
   }
 
   private Future<?> ask(Name zone) {
-    byte[] query = Wire.query(1, zone, Type.A).toWire();
+    return ask(zone, Type.A);
+  }
+
+  private Future<?> ask(Name zone, int type) {
+    byte[] query = Wire.query(1, zone, type).toWire();
     var asker = new QueryPath.Asker(Optional.empty(), Optional.empty());
     var task = new FutureTask<>(() -> lanes.ask(query, (Peek.Readable) Peek.of(query), asker));
     Thread.startVirtualThread(task);
