@@ -29,10 +29,12 @@
 {{- end -}}
 {{- include "zonekeeper.checkKeys" (dict "root" . "keys" $before.keys) -}}
 {{- range $kind := list "primary" "secondary" -}}
-{{- with (lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $cluster $kind)).spec -}}
+{{- $set := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $cluster $kind) -}}
+{{- with $set.spec -}}
 {{- include "zonekeeper.checkStorage" (dict "storage" $.Values.storage "claims" .volumeClaimTemplates) -}}
 {{- if and (eq $kind "primary") (lt (int $.Values.primaries.replicas) (int .replicas)) -}}
 {{- include "zonekeeper.checkStaying" $ -}}
+{{- include "zonekeeper.checkReplacing" (dict "values" $.Values "status" ($set.status | default dict)) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -99,6 +101,14 @@
 {{- $unit := regexFind "[A-Za-z]*$" . -}}
 {{- $bytes := dict "m" 0.001 "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 -}}
 {{ mulf (trimSuffix $unit . | float64) (index $bytes $unit) }}
+{{- end }}
+
+{{/* A change that is stuck at the last pod goes on to the others when that one is gone: .status is the StatefulSet's. */}}
+{{- define "zonekeeper.checkReplacing" -}}
+{{- $isUnderWay := and (ne (toString .status.currentRevision) (toString .status.updateRevision)) (lt (int .status.updatedReplicas) (int .status.replicas)) -}}
+{{- if and $isUnderWay (le (int .values.primaries.replicas) (int .values.minInSync)) -}}
+{{- fail "primaries.replicas: pods are being replaced, and the next one would be needed for writes. Let that end first, or take it back (helm rollback)" -}}
+{{- end -}}
 {{- end }}
 
 {{/* Fewer primaries: Kubernetes takes those with the highest numbers away at once, whoever is in sync. */}}

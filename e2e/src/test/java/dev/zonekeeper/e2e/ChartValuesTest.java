@@ -159,6 +159,20 @@ final class ChartValuesTest {
   }
 
   @Test
+  void the_last_spare_primary_stays_while_pods_are_replaced() throws IOException {
+    String status =
+        "status: {replicas: 3, updatedReplicas: 1, currentRevision: a, updateRevision: %s}";
+    try (ChartRelease release = ChartRelease.with()) {
+      release.put("StatefulSet", "demo-primary", status.formatted("b"));
+      assertThatThrownBy(() -> release.install("primaries: {replicas: 2}"))
+          .hasMessageContaining("primaries.replicas: pods are being replaced");
+
+      release.put("StatefulSet", "demo-primary", status.formatted("a"));
+      release.install("primaries: {replicas: 2}");
+    }
+  }
+
+  @Test
   void a_kubernetes_that_is_too_old_is_refused() {
     assertThatThrownBy(() -> ChartRelease.on(30).close()).hasMessageContaining(">=1.31.0");
   }
