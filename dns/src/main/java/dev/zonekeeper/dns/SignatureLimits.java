@@ -16,12 +16,21 @@ public final class SignatureLimits {
   /** With more, validators take a zone for unsigned (RFC 9276 appendix A). */
   static final int MOST_ITERATIONS = 150;
 
-  /** NSEC3 records of another chain: for each label of a question BIND may go past them all. */
+  /**
+   * NSEC3 records of another chain, or signatures of such that are not there: for each label of a
+   * question BIND may go past them all.
+   */
   static final int MOST_STRAYS = 100;
 
   private Optional<String> first = Optional.empty();
   private int iterations;
   private int strays;
+
+  /** Names with a signature for NSEC3 and no such record; either may come first. */
+  private int orphans;
+
+  private Optional<Name> lastHashed = Optional.empty();
+  private Optional<Name> lastSigned = Optional.empty();
 
   /** Those of the NSEC3PARAM records, which come before any NSEC3 record; two at most. */
   private final Set<String> chains = new HashSet<>();
@@ -44,6 +53,21 @@ public final class SignatureLimits {
         iterations = Math.max(iterations, Wire.u16(message, record.dataAt() + 2));
       }
       countChains(message, record);
+      countOrphans(message, record);
+    }
+  }
+
+  private void countOrphans(byte[] message, RecordCursor record) {
+    if (record.type() == Type.NSEC3) {
+      Optional<Name> owner = Optional.of(record.owner());
+      orphans -= owner.equals(lastSigned) && !owner.equals(lastHashed) ? 1 : 0;
+      lastHashed = owner;
+    } else if (record.type() == Type.RRSIG
+        && record.dataLength() >= 2
+        && Wire.u16(message, record.dataAt()) == Type.NSEC3) {
+      Optional<Name> owner = Optional.of(record.owner());
+      orphans += owner.equals(lastSigned) || owner.equals(lastHashed) ? 0 : 1;
+      lastSigned = owner;
     }
   }
 
@@ -91,6 +115,11 @@ public final class SignatureLimits {
   public Optional<String> objection() {
     if (strays > MOST_STRAYS) {
       return Optional.of("it has NSEC3 records of more than one chain; take a copy that has one");
+    }
+    if (orphans > MOST_STRAYS) {
+      return Optional.of(
+          "more than %d of its names have an RRSIG record for NSEC3, and no NSEC3 record"
+              .formatted(MOST_STRAYS));
     }
     return iterations > MOST_ITERATIONS
         ? Optional.of(

@@ -101,6 +101,26 @@ class SignatureLimitsTest {
     assertThat(limits.objection()).isEmpty();
   }
 
+  @Test
+  void signaturesOfAChainComeBeforeOrAfterItsRecordsAndFewWithoutThem() throws IOException {
+    String signature = "RRSIG NSEC3" + SIGNATURE;
+    String hash = "NSEC3 1 0 0 aa 00000000 A";
+    for (int i = 0; i < SignatureLimits.MOST_STRAYS; i++) {
+      take("before" + i, signature);
+      take("before" + i, signature);
+      take("before" + i, hash);
+      take("after" + i, hash);
+      take("after" + i, signature);
+      take("unsigned" + i, hash);
+      take("*.without" + i, signature);
+    }
+    assertThat(limits.objection()).isEmpty();
+
+    take("one-more", signature);
+
+    assertThat(limits.objection().orElseThrow()).contains("RRSIG record for NSEC3, and no NSEC3");
+  }
+
   private void take(String owner, String record) throws IOException {
     limits.take(OneRecord.message(owner, record));
   }
