@@ -135,6 +135,14 @@ spec:
             - name: STOP_DELAY_SECONDS
               value: {{ quote . }}
             {{- end }}
+            {{- if eq $.Values.storage.type "emptyDir" }}
+            # A LimitRange may give it one. Past it all members would be evicted, so zones stop growing before.
+            - name: DISK_LIMIT_BYTES
+              valueFrom:
+                resourceFieldRef:
+                  resource: limits.ephemeral-storage
+                  divisor: "1"
+            {{- end }}
             - name: ZONEKEEPER_HEAP
               value: {{ int $.Values.heapMiB }}m
             {{- with $.Values.javaOptions }}

@@ -229,6 +229,10 @@ final class MemberParts implements AutoCloseable {
     return surroundings.forgetsWithin();
   }
 
+  long diskLimit() {
+    return surroundings.diskLimit();
+  }
+
   Optional<String> keepsFromLeading() {
     return surroundings.keepsFromLeading();
   }

@@ -207,7 +207,13 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     desk.zones(named.plan().zones(), Set.of(), Set.of());
     ClientKeys clientKeys = parts.clientKeys();
     this.replies = new Replies(clientKeys::ring);
-    this.growth = Growth.of(parts.server(), parts.files(), parts.settings().data(), named::zones);
+    this.growth =
+        Growth.of(
+            parts.server(),
+            parts.files(),
+            parts.settings().data(),
+            parts.diskLimit(),
+            named::zones);
     this.forQueries = toNamed(DnsPool.Limits.NAMED);
     this.deletedNames = deletedNames();
     this.gateway =

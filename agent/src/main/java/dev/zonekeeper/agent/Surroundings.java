@@ -27,6 +27,11 @@ public interface Surroundings extends AutoCloseable {
     return false;
   }
 
+  /** Bytes on its disk past which they end the member, and take the disk away. */
+  default long diskLimit() {
+    return Long.MAX_VALUE;
+  }
+
   /** Why they would not let this member lead, if that is known; returns at once. */
   default Optional<String> keepsFromLeading() {
     return Optional.empty();

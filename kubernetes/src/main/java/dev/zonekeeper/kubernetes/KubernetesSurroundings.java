@@ -164,6 +164,11 @@ public final class KubernetesSurroundings implements Surroundings {
   }
 
   @Override
+  public long diskLimit() {
+    return environment.diskLimit();
+  }
+
+  @Override
   public Optional<String> keepsFromLeading() {
     return rights.missing();
   }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param renewDeadline less than the lease
  * @param retryPeriod how often it is renewed; less than the deadline
  * @param stopDelay how long Services and load balancers may take to forget the pod; empty: no time
+ * @param diskLimit bytes of data past which the pod is evicted; {@link Long#MAX_VALUE}: none
  */
 public record PodEnvironment(
     String pod,
@@ -37,7 +38,8 @@ public record PodEnvironment(
     Optional<Duration> lease,
     Optional<Duration> renewDeadline,
     Optional<Duration> retryPeriod,
-    Optional<Duration> stopDelay) {
+    Optional<Duration> stopDelay,
+    long diskLimit) {
 
   /** The ports of every member in its pod. */
   public static final ClusterOutline.Ports PORTS = new ClusterOutline.Ports(10053, 1053, 8053);
@@ -90,7 +92,20 @@ public record PodEnvironment(
         seconds(environment, "LEASE_DURATION_SECONDS"),
         seconds(environment, "LEASE_RENEW_DEADLINE_SECONDS"),
         seconds(environment, "LEASE_RETRY_PERIOD_SECONDS"),
-        seconds(environment, "STOP_DELAY_SECONDS"));
+        seconds(environment, "STOP_DELAY_SECONDS"),
+        diskLimit(environment));
+  }
+
+  /** A kubelet that keeps no account of its disk says 0. */
+  private static long diskLimit(Map<String, String> environment) throws ConfigException {
+    String text = optional(environment, "DISK_LIMIT_BYTES").orElse("0");
+    try {
+      long bytes = Long.parseLong(text);
+      return bytes > 0 ? bytes : Long.MAX_VALUE;
+    } catch (NumberFormatException wrong) {
+      throw new ConfigException(
+          "DISK_LIMIT_BYTES: expected a whole number, found \"" + text + "\"");
+    }
   }
 
   /**

@@ -94,6 +94,14 @@ class PodEnvironmentTest {
   }
 
   @Test
+  void theDiskHasALimitIfTheKubeletNamesOne() throws Exception {
+    assertThat(PodEnvironment.of(pod("DISK_LIMIT_BYTES", "4096")).diskLimit()).isEqualTo(4096);
+    assertThat(PodEnvironment.of(pod("DISK_LIMIT_BYTES", "0")).diskLimit())
+        .isEqualTo(Long.MAX_VALUE);
+    assertThat(PodEnvironment.of(pod()).diskLimit()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
   void aRequestNeverTakesLongerThanTheLeaseHasLeft() throws Exception {
     PodEnvironment plain = PodEnvironment.of(pod());
 

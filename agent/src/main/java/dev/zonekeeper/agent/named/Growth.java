@@ -36,6 +36,7 @@ public final class Growth {
   private final Supplier<Set<Name>> zones;
   private final DoubleSupplier memoryTaken;
   private final LongSupplier diskLeft;
+  private final long diskLimit;
   private volatile Set<Name> full = Set.of();
 
   /**
@@ -44,26 +45,30 @@ public final class Growth {
    * @param zones those that there are
    * @param memoryTaken the part of all that named has, 0 to 1
    * @param diskLeft in bytes
+   * @param diskLimit bytes that the member must never have, whatever the disk has left
    */
   Growth(
       ZoneFiles files,
       Supplier<Set<Name>> zones,
       DoubleSupplier memoryTaken,
-      LongSupplier diskLeft) {
+      LongSupplier diskLeft,
+      long diskLimit) {
     this.files = files;
     this.zones = zones;
     this.memoryTaken = memoryTaken;
     this.diskLeft = diskLeft;
+    this.diskLimit = diskLimit;
   }
 
   /**
    * Of the zones of a member's named, on the disk that its data folder is on.
    *
+   * @param diskLimit bytes that the member must never have, whatever the disk has left
    * @param zones those that there are
    */
   public static Growth of(
-      NameServer server, ZoneFiles files, Path data, Supplier<Set<Name>> zones) {
-    return new Growth(files, zones, () -> memoryTaken(server), () -> left(data));
+      NameServer server, ZoneFiles files, Path data, long diskLimit, Supplier<Set<Name>> zones) {
+    return new Growth(files, zones, () -> memoryTaken(server), () -> left(data), diskLimit);
   }
 
   /** Whether the zone may take no more records now. */
@@ -85,8 +90,11 @@ public final class Growth {
     Map<Name, Long> sizes = new HashMap<>();
     zones.get().forEach(zone -> sizes.put(zone, files.size(zone)));
     long largest = sizes.values().stream().mapToLong(size -> size).max().orElse(0);
+    long all = sizes.values().stream().mapToLong(size -> size).sum();
+    // The other half is for all else that counts: logs, the change log, the quarantine.
+    long left = Math.min(diskLeft.getAsLong(), diskLimit / 2 - all);
     full =
-        memoryTaken.getAsDouble() > FULL || largest > diskLeft.getAsLong()
+        memoryTaken.getAsDouble() > FULL || largest > left
             ? sizes.keySet().stream()
                 .filter(zone -> sizes.get(zone) >= largest / 2)
                 .collect(Collectors.toUnmodifiableSet())

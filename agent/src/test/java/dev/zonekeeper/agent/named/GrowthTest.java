@@ -20,16 +20,22 @@ class GrowthTest {
   @TempDir Path folder;
   private double memoryTaken;
   private long diskLeft = 1_000_000;
+  private ZoneFiles files;
   private Growth growth;
 
   @BeforeEach
   void twoZones() throws IOException {
-    ZoneFiles files = new ZoneFiles(folder, Clock.systemUTC());
+    files = new ZoneFiles(folder, Clock.systemUTC());
     Files.createDirectories(files.file(LARGE).getParent());
     Files.write(files.file(LARGE), new byte[600]);
     Files.write(files.journal(LARGE), new byte[400]);
     Files.write(files.file(SMALL), new byte[100]);
-    growth = new Growth(files, () -> Set.of(LARGE, SMALL), () -> memoryTaken, () -> diskLeft);
+    limitIs(Long.MAX_VALUE);
+  }
+
+  private void limitIs(long bytes) {
+    growth =
+        new Growth(files, () -> Set.of(LARGE, SMALL), () -> memoryTaken, () -> diskLeft, bytes);
   }
 
   @Test
@@ -56,6 +62,14 @@ class GrowthTest {
   @Test
   void theLargestMayNotWhenTheDiskHasLessLeftThanItHasTaken() {
     diskLeft = 999;
+    assertThat(mayGrow()).containsExactly(SMALL);
+  }
+
+  @Test
+  void halfOfTheLimitOfAPodCountsAsItsDisk() {
+    limitIs(2 * (1_100 + 1_000));
+    assertThat(mayGrow()).contains(LARGE);
+    limitIs(2 * (1_100 + 999));
     assertThat(mayGrow()).containsExactly(SMALL);
   }
 

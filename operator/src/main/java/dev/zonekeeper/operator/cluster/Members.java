@@ -115,11 +115,27 @@ final class Members {
     if (delay > 0) {
       more.add(variable("STOP_DELAY_SECONDS", Integer.toString(delay)));
     }
+    if (!plan.hasVolumes()) {
+      more.add(diskLimit());
+    }
     more.add(variable("ZONEKEEPER_HEAP", ClusterPlan.orElse(pods.heapMiB(), 128) + "m"));
     if (pods.javaOptions() != null) {
       more.add(variable("ZONEKEEPER_JAVA_OPTIONS", pods.javaOptions()));
     }
     return more;
+  }
+
+  /** A LimitRange may give pods one. Past it all would be evicted, so zones stop growing before. */
+  private static EnvVar diskLimit() {
+    return new EnvVarBuilder()
+        .withName("DISK_LIMIT_BYTES")
+        .withNewValueFrom()
+        .withNewResourceFieldRef()
+        .withResource("limits.ephemeral-storage")
+        .withNewDivisor("1")
+        .endResourceFieldRef()
+        .endValueFrom()
+        .build();
   }
 
   private static EnvVar variable(String name, String value) {
