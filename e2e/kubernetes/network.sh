@@ -41,7 +41,13 @@ make_network() {
   # Where the packet filter drops by default, pods still reach each other and the API server.
   accept iptables "$pod_network"
   accept ip6tables "$pod_network6"
+  keep_in iptables "$service_network"
+  keep_in ip6tables "$service_network6"
 }
+
+# keep_in COMMAND NETWORK. While kube-proxy gives a Service its first endpoint, packets are neither refused nor led to a
+# pod. They would leave the machine by its default route, and somebody out there may answer.
+keep_in() { "$1" --wait --table mangle --append POSTROUTING -d "$2" -m comment --comment zonekeeper -j DROP; }
 
 # accept COMMAND NETWORK
 accept() {
