@@ -118,7 +118,7 @@ timing: {}
 storage:
   # pvc: a volume for each member, kept when a pod, or the release, goes. emptyDir: gone with the pod.
   type: pvc
-  # The size of a volume; an emptyDir may take what its node has, or the pod's limit of ephemeral-storage.
+  # The size of a volume; on an emptyDir zones may take half of the pod's limit of ephemeral-storage, or of the node's.
   size: 1Gi
   # Not set: the cluster's default class. "": no class, for volumes made by hand.
   storageClassName:

@@ -103,9 +103,12 @@
 {{ mulf (trimSuffix $unit . | float64) (index $bytes $unit) }}
 {{- end }}
 
-{{/* A change that is stuck at the last pod goes on to the others when that one is gone: .status is the StatefulSet's. */}}
+{{/*
+  A change that is stuck at the last pod goes on to the others when that one is gone: .status is the StatefulSet's. Its
+  revisions do not tell: they are the same while a change is being taken back.
+*/}}
 {{- define "zonekeeper.checkReplacing" -}}
-{{- $isUnderWay := and (ne (toString .status.currentRevision) (toString .status.updateRevision)) (lt (int .status.updatedReplicas) (int .status.replicas)) -}}
+{{- $isUnderWay := lt (int .status.updatedReplicas) (int .status.replicas) -}}
 {{- if and $isUnderWay (le (int .values.primaries.replicas) (int .values.minInSync)) -}}
 {{- fail "primaries.replicas: pods are being replaced, and the next one would be needed for writes. Let that end first, or take it back (helm rollback)" -}}
 {{- end -}}

@@ -160,14 +160,13 @@ final class ChartValuesTest {
 
   @Test
   void the_last_spare_primary_stays_while_pods_are_replaced() throws IOException {
-    String status =
-        "status: {replicas: 3, updatedReplicas: 1, currentRevision: a, updateRevision: %s}";
+    String status = "status: {replicas: 3, updatedReplicas: %d}";
     try (ChartRelease release = ChartRelease.with()) {
-      release.put("StatefulSet", "demo-primary", status.formatted("b"));
+      release.put("StatefulSet", "demo-primary", status.formatted(1));
       assertThatThrownBy(() -> release.install("primaries: {replicas: 2}"))
           .hasMessageContaining("primaries.replicas: pods are being replaced");
 
-      release.put("StatefulSet", "demo-primary", status.formatted("a"));
+      release.put("StatefulSet", "demo-primary", status.formatted(3));
       release.install("primaries: {replicas: 2}");
     }
   }
