@@ -8,9 +8,9 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /**
- * Finds, in a full transfer from BIND, signatures and chains of NSEC3 for which one query or update
- * could take BIND many seconds, and records that another version could not read. No zone may have
- * those, signed or not.
+ * Finds, in a full transfer from BIND, names, signatures and chains of NSEC3 for which one query or
+ * update could take BIND many seconds, and records that another version could not read. No zone may
+ * have those, signed or not.
  */
 public final class SignatureLimits {
   /** With more, validators take a zone for unsigned (RFC 9276 appendix A). */
@@ -42,6 +42,7 @@ public final class SignatureLimits {
   public void take(byte[] message) {
     first =
         first
+            .or(() -> AddedRecords.tooManyLabels(message, _ -> true))
             .or(() -> AddedRecords.obsolete(message, _ -> true))
             .or(() -> AddedRecords.notForEveryBind(message, _ -> true));
     RecordCursor record = new RecordCursor(message);

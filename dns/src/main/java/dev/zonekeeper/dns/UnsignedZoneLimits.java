@@ -28,10 +28,7 @@ public final class UnsignedZoneLimits {
 
   /** Takes in the next message. */
   public void take(byte[] message) {
-    first =
-        first
-            .or(() -> AddedRecords.tooManyLabels(message, _ -> true))
-            .or(() -> AddedRecords.tooLongAList(message, _ -> true));
+    first = first.or(() -> AddedRecords.tooLongAList(message, _ -> true));
     RecordCursor record = new RecordCursor(message);
     while (record.next() && record.section() == RecordCursor.ANSWER) {
       Name owner = record.owner();

@@ -25,6 +25,14 @@ class SignatureLimitsTest {
   }
 
   @Test
+  void aNameHasNoMoreLabelsThanInAnUpdate() throws IOException {
+    take("a.".repeat(37) + "a", "A 192.0.2.1");
+    take("b", "A 192.0.2.1");
+
+    assertThat(limits.objection().orElseThrow()).contains("more than 39 labels");
+  }
+
+  @Test
   void noZoneHasSigRecords() throws IOException {
     take("a", "SIG A" + SIGNATURE);
     take("b", "A 192.0.2.1");

@@ -40,15 +40,7 @@ class UnsignedZoneLimitsTest {
   }
 
   @Test
-  void aNameHasNoMoreLabelsThanInAnUpdate() throws IOException {
-    take("a.".repeat(37) + "a", "A 192.0.2.1");
-    take("b", "A 192.0.2.1");
-
-    assertThat(limits.objection().orElseThrow()).contains("more than 39 labels");
-  }
-
-  @Test
-  void norMoreTypes() throws IOException {
+  void aNameHasNoMoreTypesThanByUpdates() throws IOException {
     for (String owner : List.of("a", "b")) {
       for (int i = 0; i < TypesAtNames.MOST; i++) {
         take(owner, "TYPE%d \\# 0".formatted(100 * owner.charAt(0) + i));
