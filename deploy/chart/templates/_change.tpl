@@ -32,9 +32,8 @@
 {{- $set := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $cluster $kind) -}}
 {{- with $set.spec -}}
 {{- include "zonekeeper.checkStorage" (dict "storage" $.Values.storage "claims" .volumeClaimTemplates) -}}
-{{- if and (eq $kind "primary") (lt (int $.Values.primaries.replicas) (int .replicas)) -}}
-{{- include "zonekeeper.checkStaying" $ -}}
-{{- include "zonekeeper.checkReplacing" (dict "values" $.Values "status" ($set.status | default dict)) -}}
+{{- if eq $kind "primary" -}}
+{{- include "zonekeeper.checkPrimaries" (dict "root" $ "set" $set "minInSync" $before.minInSync) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -103,30 +102,35 @@
 {{ mulf (trimSuffix $unit . | float64) (index $bytes $unit) }}
 {{- end }}
 
-{{/*
-  A change that is stuck at the last pod goes on to the others when that one is gone: .status is the StatefulSet's. Its
-  revisions do not tell: they are the same while a change is being taken back.
-*/}}
-{{- define "zonekeeper.checkReplacing" -}}
-{{- $isUnderWay := lt (int .status.updatedReplicas) (int .status.replicas) -}}
-{{- if and $isUnderWay (le (int .values.primaries.replicas) (int .values.minInSync)) -}}
-{{- fail "primaries.replicas: pods are being replaced, and the next one would be needed for writes. Let that end first, or take it back (helm rollback)" -}}
+{{/* What would leave too few primaries for writes, or none with the data: .set and .minInSync are what is there. */}}
+{{- define "zonekeeper.checkPrimaries" -}}
+{{- $values := .root.Values -}}
+{{- $cluster := include "zonekeeper.cluster" .root -}}
+{{- $replicas := int $values.primaries.replicas -}}
+{{- $required := int $values.minInSync -}}
+{{- $there := int .set.spec.replicas -}}
+{{- $isFewer := lt $replicas $there -}}
+{{- $isStricter := gt (min $required $there) (int (.minInSync | default $required)) -}}
+{{- $field := ternary "primaries.replicas" "minInSync" $isFewer -}}
+{{- if or $isFewer $isStricter -}}
+{{- /* Kubernetes takes those with the highest numbers away at once, whoever is in sync. */ -}}
+{{- with lookup "coordination.k8s.io/v1" "Lease" .root.Release.Namespace $cluster -}}
+{{- $inSync := dig "metadata" "annotations" "zonekeeper.dev/in-sync" "" . -}}
+{{- $stay := 0 -}}
+{{- range $i := until $replicas -}}
+{{- if contains (printf "%s-primary-%d=" $cluster $i) $inSync -}}{{- $stay = add1 $stay -}}{{- end -}}
 {{- end -}}
-{{- end }}
-
-{{/* Fewer primaries: Kubernetes takes those with the highest numbers away at once, whoever is in sync. */}}
-{{- define "zonekeeper.checkStaying" -}}
-{{- $cluster := include "zonekeeper.cluster" . -}}
-{{- with lookup "coordination.k8s.io/v1" "Lease" .Release.Namespace $cluster -}}
-{{- $inSync := index (.metadata.annotations | default dict) "zonekeeper.dev/in-sync" | default "" -}}
-{{- $stay := list -}}
-{{- range $i := until (int $.Values.primaries.replicas) -}}
-{{- if contains (printf "%s-primary-%d=" $cluster $i) $inSync -}}
-{{- $stay = append $stay $i -}}
+{{- if lt $stay (min $required $there) -}}
+{{- fail (printf "%s: of the %d that would stay %d are in sync, and minInSync is %d. Wait until more are (zonekeeper.dev/in-sync of the Lease %s)" $field $replicas $stay $required $cluster) -}}
 {{- end -}}
 {{- end -}}
-{{- if lt (len $stay) (int $.Values.minInSync) -}}
-{{- fail (printf "primaries.replicas: of the %d that would stay %d are in sync, and minInSync is %d. Wait until more are (zonekeeper.dev/in-sync of the Lease %s)" (int $.Values.primaries.replicas) (len $stay) (int $.Values.minInSync) $cluster) -}}
+{{- /* A change that is stuck at the last pod goes on when that one is gone. Revisions do not tell: they are the same while one is taken back. */ -}}
+{{- if and (le $replicas $required) (lt (dig "status" "updatedReplicas" 0 .set | int) (dig "status" "replicas" 0 .set | int)) -}}
+{{- fail (printf "%s: pods are being replaced, and the next one would be needed for writes. Let that end first, or take it back (helm rollback)" $field) -}}
 {{- end -}}
+{{- end -}}
+{{- $isReplaced := ne (dig "metadata" "annotations" "zonekeeper.dev/pod-hash" "" .set) (include "zonekeeper.podHash" .root) -}}
+{{- if and $isReplaced (eq $replicas 1) (eq $values.storage.type "emptyDir") (gt (dig "status" "readyReplicas" 0 .set | int) 0) -}}
+{{- fail "primaries.replicas: with emptyDir all data is in the pod of the only primary, and these values would replace it. Make it 2 or more for this upgrade" -}}
 {{- end -}}
 {{- end }}

@@ -172,6 +172,39 @@ final class ChartValuesTest {
   }
 
   @Test
+  void more_copies_are_asked_for_only_when_there_are_so_many() throws IOException {
+    String status = "status: {replicas: 3, updatedReplicas: %d}";
+    try (ChartRelease release = ChartRelease.with()) {
+      release.lease("demo-primary-0=a,demo-primary-2=b");
+      assertThatThrownBy(() -> release.install("minInSync: 3"))
+          .hasMessageContaining("minInSync: of the 3 that would stay 2 are in sync");
+
+      release.lease("demo-primary-0=a,demo-primary-1=c,demo-primary-2=b");
+      release.put("StatefulSet", "demo-primary", status.formatted(1));
+      assertThatThrownBy(() -> release.install("minInSync: 3"))
+          .hasMessageContaining("minInSync: pods are being replaced");
+
+      release.put("StatefulSet", "demo-primary", status.formatted(3));
+      release.install("minInSync: 3");
+    }
+  }
+
+  @Test
+  void the_only_pod_that_has_the_data_is_not_replaced() throws IOException {
+    String values = "minInSync: 1\nstorage: {type: emptyDir}\nprimaries: {replicas: %d}";
+    try (ChartRelease release = ChartRelease.with(values.formatted(1))) {
+      release.put("StatefulSet", "demo-primary", "status: {readyReplicas: 1}");
+      release.install(values.formatted(1), "secondaries: {replicas: 4}");
+
+      release.put("StatefulSet", "demo-primary", "status: {readyReplicas: 1}");
+      assertThatThrownBy(() -> release.install(values.formatted(1), "heapMiB: 200"))
+          .hasMessageContaining("all data is in the pod of the only primary");
+
+      release.install(values.formatted(2), "heapMiB: 200");
+    }
+  }
+
+  @Test
   void a_kubernetes_that_is_too_old_is_refused() {
     assertThatThrownBy(() -> ChartRelease.on(30).close()).hasMessageContaining(">=1.31.0");
   }
