@@ -1,8 +1,8 @@
 package dev.zonekeeper.agent.gateway;
 
+import dev.zonekeeper.cluster.config.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -58,7 +58,7 @@ final class Retransmissions {
 
   /** The bytes of a signed message, as a digest. */
   record Key(long high, long low) {
-    private static final MessageDigest SHA_256 = sha256();
+    private static final MessageDigest SHA_256 = Sha256.begin();
 
     /**
      * For a message with a TSIG, which has the client's ID and the time: these bytes, whichever
@@ -73,14 +73,6 @@ final class Retransmissions {
         return new Key(digest.getLong(), digest.getLong());
       } catch (CloneNotSupportedException e) {
         throw new IllegalStateException("the JDK's SHA-256 can be cloned", e);
-      }
-    }
-
-    private static MessageDigest sha256() {
-      try {
-        return MessageDigest.getInstance("SHA-256");
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java platform has SHA-256", e);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent.named;
 
 import dev.zonekeeper.cluster.config.AtomicFile;
+import dev.zonekeeper.cluster.config.Sha256;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,12 +9,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +72,7 @@ final class ConfigStore {
     } catch (IllegalArgumentException e) {
       throw new BadConfiguration(e.getMessage(), List.of());
     }
-    String digest = digest(text);
+    String digest = Sha256.of(text);
     if (before.isPresent() && before.get().digest.equals(digest)) {
       return before.get();
     }
@@ -183,16 +181,6 @@ final class ConfigStore {
           Files.delete(file);
         }
       }
-    }
-  }
-
-  private static String digest(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
     }
   }
 }

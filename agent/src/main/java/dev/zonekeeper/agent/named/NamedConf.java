@@ -5,17 +5,14 @@ import static java.util.stream.Collectors.counting;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.QueryLog;
+import dev.zonekeeper.cluster.config.Sha256;
 import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,14 +100,9 @@ public final class NamedConf {
 
   /** The file of keys: one per content, so that a new configuration never changes an old one. */
   public static Path keysFile(NamedSettings settings, Serving what) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest(renderKeys(what).getBytes(StandardCharsets.UTF_8));
-      return settings.workDir().resolve("keys-" + HexFormat.of().formatHex(digest, 0, 8) + ".conf");
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
-    }
+    return settings
+        .workDir()
+        .resolve("keys-" + Sha256.of(renderKeys(what)).substring(0, 16) + ".conf");
   }
 
   /** The content of the file of keys: secrets, to be written with mode 0600. */

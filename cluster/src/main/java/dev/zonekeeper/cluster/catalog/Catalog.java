@@ -189,17 +189,19 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
   }
 
   /**
-   * What makes the rights in the records that this was read from those that {@link #changesTo}
-   * counts on. They are numbered, and a leader that died between two parts of a change has left
-   * gaps.
+   * What makes the records that this was read from those that {@link #changesTo} counts on. Rights
+   * are numbered, and a leader that died between two parts of a change has left gaps; last serials
+   * had other names in earlier versions.
    */
   public List<Change> repairsOf(List<Record> read) {
     Set<Record> missing = new HashSet<>();
     zones.values().forEach(zone -> missing.addAll(CatalogRecords.of(zone)));
     missing.removeIf(record -> !CatalogRecords.isRight(record));
+    last.forEach((zone, serial) -> missing.add(CatalogRecords.ofLast(zone, serial)));
     List<Record> stray = new ArrayList<>();
     for (Record record : read) {
-      if (CatalogRecords.isRight(record) && !missing.remove(record)) {
+      if ((CatalogRecords.isRight(record) || CatalogRecords.isLast(record))
+          && !missing.remove(record)) {
         stray.add(record);
       }
     }

@@ -3,6 +3,7 @@ package dev.zonekeeper.cluster.catalog;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
+import dev.zonekeeper.cluster.config.Sha256;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
@@ -63,13 +65,13 @@ final class CatalogRecords {
     }
     zone.lost().ifPresent(lost -> records.add(text(LOST, label, written(lost))));
     zone.keptAt().ifPresent(at -> records.add(text(KEPT, label, at == 0 ? YES : "" + at)));
-    Map<Name, Integer> ofKey = new HashMap<>();
+    Numbers grants = new Numbers(GRANT);
     for (Grant grant : spec.grants()) {
-      int order = ofKey.merge(grant.key(), 1, Integer::sum);
-      records.add(text(ofKey(grant.key(), order, GRANT), label, grant.key() + " " + grant.rule()));
+      records.add(text(grants.next(grant.key()), label, grant.key() + " " + grant.rule()));
     }
-    for (Name key : spec.transferKeys()) {
-      records.add(text(ofKey(key, 1, TRANSFER), label, key.toString()));
+    Numbers transfers = new Numbers(TRANSFER);
+    for (Name key : new TreeSet<>(spec.transferKeys())) {
+      records.add(text(transfers.next(key), label, key.toString()));
     }
     return records;
   }
@@ -92,9 +94,22 @@ final class CatalogRecords {
             .collect(Collectors.toSet()));
   }
 
-  /** A key that goes, or comes, changes no record of another key. */
-  private static String ofKey(Name key, int order, String property) {
-    return "%s-%04d.%s".formatted(HexFormat.of().toHexDigits(hash(key)), order, property);
+  /**
+   * Names the rights of one zone. A key that goes, or comes, changes no record of another key,
+   * unless somebody has chosen their names so that they have one hash.
+   */
+  private static final class Numbers {
+    private final String property;
+    private final Map<String, Integer> ofHash = new HashMap<>();
+
+    Numbers(String property) {
+      this.property = property;
+    }
+
+    String next(Name key) {
+      String hash = hash(key);
+      return "%s-%04d.%s".formatted(hash, ofHash.merge(hash, 1, Integer::sum), property);
+    }
   }
 
   /** Whether the record tells of a right, and of nothing else of its zone. */
@@ -106,18 +121,28 @@ final class CatalogRecords {
 
   /** The record of a zone that was removed. */
   static Record ofLast(Name zone, ZoneSerial serial) {
-    return text(HexFormat.of().toHexDigits(hash(zone)) + "." + LAST + ".ext", zone + " " + serial);
+    String label = Sha256.of(zone.toWireCanonical()).substring(0, 32);
+    return text(label + "." + LAST + ".ext", zone + " " + serial);
+  }
+
+  /** Whether the record is of a zone that was removed. */
+  static boolean isLast(Record record) {
+    return record instanceof TXTRecord
+        && labels(record) == 3
+        && record.getName().getLabelString(1).equals(LAST);
   }
 
   /** The last serials of removed zones that the records tell of. */
   static Map<Name, ZoneSerial> readLast(List<Record> records) {
     Map<Name, ZoneSerial> last = new HashMap<>();
     for (Record record : records) {
-      if (record instanceof TXTRecord text
-          && labels(text) == 3
-          && text.getName().getLabelString(1).equals(LAST)) {
-        String[] words = value(text).split(" ", 2);
-        last.put(name(words[0]), new ZoneSerial(Long.parseLong(words[1])));
+      if (isLast(record)) {
+        String[] words = value((TXTRecord) record).split(" ", 2);
+        // An earlier version, which names them otherwise, may have written a second one.
+        last.merge(
+            name(words[0]),
+            new ZoneSerial(Long.parseLong(words[1])),
+            (one, other) -> one.isAtLeast(other) ? one : other);
       }
     }
     return last;
@@ -218,18 +243,16 @@ final class CatalogRecords {
 
   /** Each zone needs a label of its own; first zones have their id in common. */
   private static String label(ZoneSpec spec) {
-    return spec.id().equals(ZoneSpec.FIRST)
-        ? FIRST + HexFormat.of().toHexDigits(hash(spec.zone()))
-        : spec.id();
+    return spec.id().equals(ZoneSpec.FIRST) ? FIRST + hash(spec.zone()) : spec.id();
   }
 
-  /** FNV-1a of the name in lower case: the same on every member. */
-  private static long hash(Name zone) {
+  /** FNV-1a of the name in lower case: the same on every member, and easily made to collide. */
+  private static String hash(Name zone) {
     long hash = 0xcbf29ce484222325L;
     for (byte octet : zone.toWireCanonical()) {
       hash = (hash ^ (octet & 0xff)) * 0x100000001b3L;
     }
-    return hash;
+    return HexFormat.of().toHexDigits(hash);
   }
 
   private static Record text(String property, String label, String value) {

@@ -7,10 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -301,10 +298,7 @@ public record ClusterFile(
     try {
       ObjectNode json = toJson(Path.of("/"));
       json.remove("members");
-      byte[] content = Fields.bytes(json);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 16);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
+      return Sha256.of(Fields.bytes(json)).substring(0, 32);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,8 +1,5 @@
 package dev.zonekeeper.cluster.config;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.xbill.DNS.Name;
 
@@ -35,7 +32,7 @@ public final class ZoneFileName {
       text.append("=root");
     }
     if (text.length() > LONGEST) {
-      String digest = sha256(text.toString());
+      String digest = Sha256.of(text.toString());
       text.setLength(LONGEST - digest.length());
       text.append("=cut=").append(digest);
     }
@@ -50,17 +47,6 @@ public final class ZoneFileName {
       text.append(c);
     } else {
       text.append('=').append(HexFormat.of().withUpperCase().toHexDigits(octet));
-    }
-  }
-
-  private static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256")
-                  .digest(text.getBytes(StandardCharsets.US_ASCII)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
     }
   }
 }

@@ -177,6 +177,35 @@ class CatalogTest {
     assertThat(read.repairsOf(List.copyOf(CatalogRecords.of(read.zones().get(ORG))))).isEmpty();
   }
 
+  /** BIND takes 100 records of one name and type; these names have the same FNV-1a hash. */
+  @Test
+  void nobodyCanChooseNamesThatShareARecordsName() {
+    Name one = Name.fromConstantString("8m5p3o6s49x8aau09p.test.");
+    Name other = Name.fromConstantString("8l1j37o1vy5869opbu.test.");
+    List<Grant> grants = List.of(new Grant(one, "zonesub A"), new Grant(other, "zonesub TXT"));
+    CatalogZone zone =
+        new CatalogZone(
+            new ZoneSpec(ORG, grants, Stream.of(other, one).sorted().toList()), Stage.SERVED);
+    ZoneSerial high = new ZoneSerial(1_000_000_000);
+    Catalog catalog = new Catalog(Map.of(ORG, zone), Map.of(one, high, other, high));
+
+    assertThat(Catalog.EMPTY.changesTo(catalog).stream().flatMap(change -> change.added().stream()))
+        .extracting(Record::getName)
+        .doesNotHaveDuplicates();
+    assertThat(written(catalog)).isEqualTo(catalog);
+  }
+
+  @Test
+  void lastSerialsOfAnEarlierVersionAreMovedAndTheLaterOneHolds() {
+    Name formerName = Name.fromConstantString("0123456789abcdef.last.ext." + ZoneSpec.CATALOG);
+    Record later = CatalogRecords.ofLast(ORG, new ZoneSerial(2_000));
+    Record earlier = CatalogRecords.ofLast(ORG, new ZoneSerial(1_000));
+    List<Record> records = List.of(later.withName(formerName), earlier);
+
+    assertThat(Catalog.read(records).repairsOf(records))
+        .containsExactly(new Catalog.Change(Set.copyOf(records), Set.of(later)));
+  }
+
   @Test
   void aRightThatGetsAnotherNumberHoldsAfterEachPartOfTheChange() {
     Name key = Name.fromConstantString("key.");

@@ -1,9 +1,9 @@
 package dev.zonekeeper.operator.content;
 
+import dev.zonekeeper.cluster.config.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
@@ -142,12 +142,7 @@ public record Kept(Set<SetKey> sets, Optional<Set<String>> digests) {
   }
 
   private static String digest(SetKey key, byte[] data) {
-    MessageDigest sha256;
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has it", e);
-    }
+    MessageDigest sha256 = Sha256.begin();
     sha256.update(key.name().toWireCanonical());
     sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.type()).array());
     return Base64.getUrlEncoder().encodeToString(sha256.digest(data)).substring(0, DIGEST_LENGTH);
