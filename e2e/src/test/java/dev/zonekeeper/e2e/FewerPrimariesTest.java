@@ -113,6 +113,20 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void or_when_one_has_it_and_the_others_are_gone_and_that_one_stays_as_it_is() {
+    primaries("survivor", 1, "");
+    leaseOf(3, 3);
+    declare("storage: {type: emptyDir}");
+    awaitMessage("the cluster has pvc");
+
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "survivor-primary");
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "survivor-secondary");
+
+    await().atMost(SOON).until(() -> primaries().has("spec"));
+    assertThat(primaries().at("/spec/updateStrategy/rollingUpdate/partition").asInt()).isPositive();
+  }
+
+  @Test
   void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
     threePrimaries("stuck", "");
     podsUpToDate(1);

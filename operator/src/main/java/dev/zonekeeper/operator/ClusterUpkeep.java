@@ -4,6 +4,7 @@ import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.RemoteCluster;
+import dev.zonekeeper.operator.cluster.Absences;
 import dev.zonekeeper.operator.cluster.Changes;
 import dev.zonekeeper.operator.cluster.ClusterFiles;
 import dev.zonekeeper.operator.cluster.ClusterObjects;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,7 @@ final class ClusterUpkeep {
   private final Api api;
   private final Events events;
   private final Map<String, Applied> applied = new ConcurrentHashMap<>();
+  private final Absences absences = new Absences();
 
   private record Applied(Long generation, long at) {}
 
@@ -183,9 +186,10 @@ final class ClusterUpkeep {
 
   /** Applies the primaries' set; other pods than it has begin with as few as can be. */
   private void roll(ClusterPlan plan, StatefulSet next, StatefulSet now, Optional<Lease> lease) {
-    if (now != null) {
+    // Pods without a set may have the only copies.
+    if (now != null || (lease.isPresent() && !plan.hasVolumes())) {
       int partition =
-          hasOtherPods(apply(next, true), now)
+          now == null || hasOtherPods(apply(next, true), now)
               ? rollout(plan, next, lease).first()
               : Rollout.partition(now);
       next.getSpec().getUpdateStrategy().getRollingUpdate().setPartition(partition);
@@ -200,6 +204,7 @@ final class ClusterUpkeep {
    */
   private StatefulSet rollOn(ClusterPlan plan, StatefulSet set, Optional<Lease> lease) {
     if (set == null || (Rollout.partition(set) == 0 && !ClusterView.isChanging(set))) {
+      absences.none(key(plan));
       return set;
     }
     int next = rollout(plan, set, lease).next();
@@ -219,7 +224,18 @@ final class ClusterUpkeep {
             .flatMap(one -> one.inSync().stream())
             .map(MemberId::name)
             .collect(Collectors.toSet());
-    return new Rollout(set, pods(plan).toList(), inSync, Instant.now());
+    List<Pod> pods = pods(plan).toList();
+    Set<String> missing = new HashSet<>();
+    for (int i = 0; i < set.getSpec().getReplicas(); i++) {
+      missing.add(plan.name(Kind.PRIMARY) + "-" + i);
+    }
+    pods.forEach(pod -> missing.remove(pod.getMetadata().getName()));
+    Instant now = Instant.now();
+    return new Rollout(set, pods, inSync, absences.lasting(key(plan), missing, now), now);
+  }
+
+  private static String key(ClusterPlan plan) {
+    return plan.namespace() + "/" + plan.name();
   }
 
   /** Who was about to go may lead now, and members follow nobody whom their file lacks. */

@@ -176,8 +176,11 @@ public record Changes(
         lease.get().inSync().stream().map(MemberId::name).collect(Collectors.toSet());
     long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
     if (primaries == null) {
+      // Kubernetes replaces no ready pod before those that it has yet to make are ready: in sync.
+      boolean areOthersToBeMade =
+          staying.size() > 1 && staying.stream().filter(ready::contains).count() == 1;
       return when(
-              !plan.hasVolumes() && left < 2,
+              !plan.hasVolumes() && left < (areOthersToBeMade ? 1 : 2),
               inSync.stream().anyMatch(ready::contains)
                   ? "storage.type: pods without a StatefulSet have the data; with emptyDir two that stay must be ready and in sync before they are replaced"
                   : "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"

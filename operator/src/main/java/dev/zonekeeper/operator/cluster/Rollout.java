@@ -24,8 +24,10 @@ import java.util.stream.IntStream;
  * @param set as it is, or for {@link #first} as it is going to be
  * @param pods those of the cluster
  * @param inSync the names of the members that have all data
+ * @param unmade the names of the pods that Kubernetes cannot make; below the partition it tries
+ *     with the old template for ever
  */
-public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Instant now) {
+public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Set<String> unmade, Instant now) {
   private static final String REVISION = "controller-revision-hash";
   private static final Duration STUCK = Duration.ofMinutes(5);
 
@@ -114,7 +116,7 @@ public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Insta
   }
 
   private boolean isStuck(int number) {
-    return pod(number).filter(pod -> isStuck(pod, now)).isPresent();
+    return unmade.contains(name(number)) || pod(number).filter(pod -> isStuck(pod, now)).isPresent();
   }
 
   private boolean isReady(int number) {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pods are letters, from number 0 on: O is old and N is new, in lower case if it is not ready, and
- * a hyphen is none. x is old and has not been ready for long. Number 0 is in sync.
+ * a hyphen is none, and _ none for long. x is old and has not been ready for long. Number 0 is in sync.
  */
 class RolloutTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -31,7 +32,9 @@ class RolloutTest {
     "xOO, pvc, 0",
     "ooo, pvc, 0",
     "ooo, emptyDir, 1",
-    "-OO, emptyDir, 2"
+    "-OO, emptyDir, 2",
+    "__O, pvc, 0",
+    "O__, emptyDir, 1"
   })
   void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
       String pods, String storage, int partition) {
@@ -56,6 +59,11 @@ class RolloutTest {
     "oOO, pvc, 2, 2",
     "xOO, pvc, 2, 0",
     "xOn, pvc, 2, 2",
+    "--O, pvc, 2, 2",
+    "__O, pvc, 2, 0",
+    "OO_, pvc, 2, 2",
+    "_On, pvc, 2, 2",
+    "nnO, emptyDir, 0, 3",
     "-OO, pvc, 0, 0",
     "noO, pvc, 0, 0",
     "nOO, pvc, 0, 3",
@@ -87,10 +95,15 @@ class RolloutTest {
             StatefulSet.class);
     List<Pod> all =
         IntStream.range(0, pods.length())
-            .filter(i -> pods.charAt(i) != '-')
+            .filter(i -> Character.isLetter(pods.charAt(i)))
             .mapToObj(i -> pod(i, pods.charAt(i)))
             .toList();
-    return new Rollout(set, all, Set.of("demo-primary-0"), NOW);
+    Set<String> unmade =
+        IntStream.range(0, pods.length())
+            .filter(i -> pods.charAt(i) == '_')
+            .mapToObj(i -> "demo-primary-" + i)
+            .collect(Collectors.toSet());
+    return new Rollout(set, all, Set.of("demo-primary-0"), unmade, NOW);
   }
 
   private static Pod pod(int number, char letter) {
