@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent;
 
+import dev.zonekeeper.dns.Copies;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -48,6 +49,6 @@ final class KeptZones {
         && taken.size() > present.stream().filter(named::contains).count()) {
       kept.addAll(taken);
     }
-    return Set.copyOf(kept);
+    return Copies.of(kept);
   }
 }

@@ -12,6 +12,7 @@ import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
 import dev.zonekeeper.dns.CommitRequest;
+import dev.zonekeeper.dns.Copies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -296,7 +297,7 @@ final class MemberZones {
       whyNot(zone, missing, lacks)
           .ifPresent(why -> without.put(zone.name(), Lacking.of(zone, why, inSync)));
     }
-    lacking = Map.copyOf(without);
+    lacking = Copies.of(without);
     tellDesk(named.plan(), visible);
     boolean hasAll = visible.specs().stream().allMatch(zone -> !isLacking(zone) || zone.isStatic());
     desk.ifPresent(d -> d.admit(hasAll && !isAnyGoing()));
@@ -394,7 +395,7 @@ final class MemberZones {
       without.put(name, Lacking.of(zone, why, inSync.get()));
       LOG.error("it leads without {}: {}", name, why);
     }
-    lacking = Map.copyOf(without);
+    lacking = Copies.of(without);
   }
 
   /**

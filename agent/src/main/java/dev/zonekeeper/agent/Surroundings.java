@@ -2,6 +2,7 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.cluster.config.ClusterSource;
 import dev.zonekeeper.cluster.lease.LeaseStore;
+import dev.zonekeeper.dns.Copies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -63,7 +64,7 @@ public interface Surroundings extends AutoCloseable {
   record Showing(String role, boolean inSync, long epoch, String why, Map<String, String> refused) {
     /** Takes a copy of the map. */
     public Showing {
-      refused = Map.copyOf(refused);
+      refused = Copies.of(refused);
     }
   }
 }

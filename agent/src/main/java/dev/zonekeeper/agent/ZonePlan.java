@@ -57,15 +57,15 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> write
     catalog.specs().stream().sorted(Comparator.comparing(ZoneSpec::zone)).forEach(zones::add);
     return new ZonePlan(
         new Serving(members, zones, keys, cluster.queryLog(), cluster.options()),
-        zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZoneSpec::id)),
-        zones.stream().collect(Collectors.toUnmodifiableMap(ZoneSpec::zone, ZonePlan::writersOf)));
+        zones.stream().collect(Collectors.toMap(ZoneSpec::zone, ZoneSpec::id)),
+        zones.stream().collect(Collectors.toMap(ZoneSpec::zone, ZonePlan::writersOf)));
   }
 
   private static Writers writersOf(ZoneSpec zone) {
     return new Writers(
         zone.grants().stream()
             .collect(
-                Collectors.toUnmodifiableMap(
+                Collectors.toMap(
                     Grant::key,
                     grant -> grant.rule().length() / CHARACTERS_PER_RULE,
                     Integer::sum)),

@@ -27,7 +27,7 @@ public final class KeyRing {
             .collect(
                 Collectors.collectingAndThen(
                     Collectors.toMap(TsigKey::name, Function.identity(), KeyRing::twice),
-                    Map::copyOf)));
+                    Copies::of)));
   }
 
   private static TsigKey twice(TsigKey one, TsigKey other) {

@@ -1,5 +1,6 @@
 package dev.zonekeeper.kubernetes;
 
+import dev.zonekeeper.dns.Copies;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -29,7 +30,7 @@ final class ClusterObjects implements Closeable {
 
     /** Takes a copy of the map. */
     Held {
-      files = Map.copyOf(files);
+      files = Copies.of(files);
     }
 
     /** Without the contents: they may be secrets. */

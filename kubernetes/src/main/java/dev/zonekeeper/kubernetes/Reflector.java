@@ -1,5 +1,6 @@
 package dev.zonekeeper.kubernetes;
 
+import dev.zonekeeper.dns.Copies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -194,7 +195,7 @@ final class Reflector<T extends HasMetadata, V> implements Closeable {
 
   private synchronized void replace(Map<String, V> found) {
     boolean isNew = !answered || !found.equals(objects);
-    objects = Map.copyOf(found);
+    objects = Copies.of(found);
     answered = true; // after the objects: who reads it first has none from before
     if (isNew) {
       listeners.forEach(Runnable::run);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.dns.Copies;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Removals {
 
   /** Takes in the list and the notes of now. */
   void see(Additions now, List<String> notes) {
-    Set<String> noted = Set.copyOf(notes);
+    Set<String> noted = Copies.of(notes);
     last.zones().stream()
         .filter(zone -> noted.contains(noteFor(zone)))
         .forEach(zone -> awaited.remove(zone.name()));
@@ -55,7 +56,7 @@ final class Removals {
         lacking.remove(zone.name());
       }
     }
-    unmeant = Set.copyOf(lacking.keySet());
+    unmeant = Copies.of(lacking.keySet());
   }
 
   /** The zones that have left the list, or were replaced there, without a note. */

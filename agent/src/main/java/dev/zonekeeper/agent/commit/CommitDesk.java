@@ -5,6 +5,7 @@ import dev.zonekeeper.agent.gateway.NotCommittedException;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.Copies;
 import dev.zonekeeper.dns.Sender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,7 +237,7 @@ public final class CommitDesk implements Commits {
       }
     }
     gone.forEach(zone -> end(zones.remove(zone), "was removed"));
-    hidden = Set.copyOf(unseen);
+    hidden = Copies.of(unseen);
   }
 
   /** Nobody lags for a zone that is no more; who does for another is told of again. */
@@ -250,7 +251,7 @@ public final class CommitDesk implements Commits {
   private static Set<Name> union(Set<Name> some, Set<Name> others) {
     Set<Name> all = new HashSet<>(some);
     all.addAll(others);
-    return Set.copyOf(all);
+    return Copies.of(all);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Confirmation;
+import dev.zonekeeper.dns.Copies;
 import dev.zonekeeper.dns.Delta;
 import dev.zonekeeper.dns.Sender;
 import java.time.Duration;
@@ -135,7 +136,7 @@ public final class Follower {
    * it would fetch thousands at once, and changes of all other zones would wait behind them.
    */
   public void beingMade(Set<Name> names) {
-    beingMade = Set.copyOf(names);
+    beingMade = Copies.of(names);
   }
 
   /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.Copies;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public record Inventory(long number, Map<String, ZoneSerial> serials) {
   private static final JsonMapper JSON = new JsonMapper();
 
   public Inventory {
-    serials = Map.copyOf(serials);
+    serials = Copies.of(serials);
   }
 
   /** Reads it. One that is not there, or is damaged, vouches for nothing: it has number 0. */

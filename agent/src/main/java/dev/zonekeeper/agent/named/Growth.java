@@ -97,7 +97,7 @@ public final class Growth {
         memoryTaken.getAsDouble() > FULL || largest > left
             ? sizes.keySet().stream()
                 .filter(zone -> sizes.get(zone) >= largest / 2)
-                .collect(Collectors.toUnmodifiableSet())
+                .collect(Collectors.toSet())
             : Set.of();
   }
 

@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.named;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.AtomicFile;
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.Copies;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.dns.net.Addresses;
 import java.io.IOException;
@@ -506,7 +507,7 @@ public final class NameServer implements AutoCloseable {
   public Set<Name> zonesReady(ZoneRole role, Collection<Name> zones, Duration within)
       throws InterruptedException {
     long deadline = System.nanoTime() + within.toNanos();
-    Set<Name> waiting = Set.copyOf(zones);
+    Set<Name> waiting = Copies.of(zones);
     Duration pause = FIRST_PAUSE;
     while (!waiting.isEmpty()) {
       Duration left = Duration.ofNanos(deadline - System.nanoTime());

@@ -1,5 +1,6 @@
 package dev.zonekeeper.agent.named;
 
+import dev.zonekeeper.dns.Copies;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,10 +23,10 @@ public record Refused(
 
   /** Takes copies. */
   public Refused {
-    options = Map.copyOf(options);
-    rules = Map.copyOf(rules);
-    zones = Map.copyOf(zones);
-    keys = Map.copyOf(keys);
+    options = Copies.of(options);
+    rules = Copies.of(rules);
+    zones = Copies.of(zones);
+    keys = Copies.of(keys);
   }
 
   /** Each zone of which anything is refused. */

@@ -4,6 +4,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.AnswerOptions;
 import dev.zonekeeper.cluster.config.QueryLog;
 import dev.zonekeeper.dns.ClusterKeys;
+import dev.zonekeeper.dns.Copies;
 import dev.zonekeeper.dns.TsigKey;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record Serving(
   public Serving {
     zones = List.copyOf(zones);
     keys = List.copyOf(keys);
-    respelled = Set.copyOf(respelled);
+    respelled = Copies.of(respelled);
   }
 
   /** With all files named in the first way. */

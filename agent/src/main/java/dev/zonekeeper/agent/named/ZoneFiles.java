@@ -3,6 +3,7 @@ package dev.zonekeeper.agent.named;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ZoneFileName;
 import dev.zonekeeper.core.ZoneSerial;
+import dev.zonekeeper.dns.Copies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -222,7 +223,7 @@ public final class ZoneFiles {
   public void ids(Map<Name, String> now) {
     maybeServed = maybeServed.and(now.keySet());
     loadTimes.forget(zone -> !Objects.equals(now.get(zone), ids.get(zone)));
-    ids = Map.copyOf(now);
+    ids = Copies.of(now);
   }
 
   /** named has read which zones there are, and has no others any more. */

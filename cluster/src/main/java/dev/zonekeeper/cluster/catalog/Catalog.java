@@ -3,6 +3,7 @@ package dev.zonekeeper.cluster.catalog;
 import dev.zonekeeper.cluster.catalog.CatalogZone.Stage;
 import dev.zonekeeper.core.ZoneSerial;
 import dev.zonekeeper.core.ZoneSerials;
+import dev.zonekeeper.dns.Copies;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,8 +33,8 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
 
   /** Takes copies. */
   public Catalog {
-    zones = Map.copyOf(zones);
-    last = Map.copyOf(last);
+    zones = Copies.of(zones);
+    last = Copies.of(last);
   }
 
   /** Of these zones. */

@@ -1,5 +1,6 @@
 package dev.zonekeeper.cluster.config;
 
+import dev.zonekeeper.dns.Copies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -131,7 +132,7 @@ public final class ClusterWatch implements ClusterSource {
           .filter(zone -> isOther.test(zone) && !ANY_ID.equals(now.get(zone)))
           .forEach(zones::add);
     }
-    wentUnseen = Set.copyOf(zones);
+    wentUnseen = Copies.of(zones);
   }
 
   private static Map<Name, String> ids(ClusterFile cluster) {

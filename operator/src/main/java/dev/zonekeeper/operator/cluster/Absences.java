@@ -25,7 +25,8 @@ public final class Absences {
   public Set<String> lasting(String cluster, Set<String> missing, Instant now) {
     Map<String, Instant> before = since.getOrDefault(cluster, Map.of());
     Map<String, Instant> next =
-        missing.stream().collect(Collectors.toMap(pod -> pod, pod -> before.getOrDefault(pod, now)));
+        missing.stream()
+            .collect(Collectors.toMap(pod -> pod, pod -> before.getOrDefault(pod, now)));
     since.put(cluster, next);
     return missing.stream()
         .filter(pod -> next.get(pod).plus(LONG).isBefore(now))

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
  * @param unmade the names of the pods that Kubernetes cannot make; below the partition it tries
  *     with the old template for ever
  */
-public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Set<String> unmade, Instant now) {
+public record Rollout(
+    StatefulSet set, List<Pod> pods, Set<String> inSync, Set<String> unmade, Instant now) {
   private static final String REVISION = "controller-revision-hash";
   private static final Duration STUCK = Duration.ofMinutes(5);
 
@@ -116,7 +117,8 @@ public record Rollout(StatefulSet set, List<Pod> pods, Set<String> inSync, Set<S
   }
 
   private boolean isStuck(int number) {
-    return unmade.contains(name(number)) || pod(number).filter(pod -> isStuck(pod, now)).isPresent();
+    return unmade.contains(name(number))
+        || pod(number).filter(pod -> isStuck(pod, now)).isPresent();
   }
 
   private boolean isReady(int number) {

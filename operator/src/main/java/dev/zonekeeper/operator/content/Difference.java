@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator.content;
 
+import dev.zonekeeper.dns.Copies;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.zonekeeper.operator.content;
 
 import dev.zonekeeper.cluster.config.Sha256;
+import dev.zonekeeper.dns.Copies;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,5 +1,6 @@
 package dev.zonekeeper.operator.content;
 
+import dev.zonekeeper.dns.Copies;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

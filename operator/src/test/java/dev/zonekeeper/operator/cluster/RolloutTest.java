@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pods are letters, from number 0 on: O is old and N is new, in lower case if it is not ready, and
- * a hyphen is none, and _ none for long. x is old and has not been ready for long. Number 0 is in sync.
+ * a hyphen is none, and _ none for long. x is old and has not been ready for long. Number 0 is in
+ * sync.
  */
 class RolloutTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
