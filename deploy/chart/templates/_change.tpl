@@ -35,6 +35,8 @@
 {{- if eq $kind "primary" -}}
 {{- include "zonekeeper.checkPrimaries" (dict "root" $ "set" $set "minInSync" $before.minInSync) -}}
 {{- end -}}
+{{- else -}}
+{{- if eq $kind "primary" -}}{{- include "zonekeeper.checkOrphans" $ -}}{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -132,5 +134,30 @@
 {{- $isReplaced := ne (dig "metadata" "annotations" "zonekeeper.dev/pod-hash" "" .set) (include "zonekeeper.podHash" .root) -}}
 {{- if and $isReplaced (eq $replicas 1) (eq $values.storage.type "emptyDir") (gt (dig "status" "readyReplicas" 0 .set | int) 0) -}}
 {{- fail "primaries.replicas: with emptyDir all data is in the pod of the only primary, and these values would replace it. Make it 2 or more for this upgrade" -}}
+{{- end -}}
+{{- end }}
+
+{{/* Primaries that run without a StatefulSet, as while the storage is changed: what a new one would do to them. */}}
+{{- define "zonekeeper.checkOrphans" -}}
+{{- $cluster := include "zonekeeper.cluster" . -}}
+{{- $replicas := int .Values.primaries.replicas -}}
+{{- $prefix := printf "%s-primary-" $cluster -}}
+{{- $isEmptyDir := eq .Values.storage.type "emptyDir" -}}
+{{- $running := 0 -}}
+{{- $isVolatile := $isEmptyDir -}}
+{{- if lookup "v1" "ConfigMap" .Release.Namespace $cluster -}}
+{{- range (lookup "v1" "Pod" .Release.Namespace "").items -}}
+{{- if and (regexMatch (printf "^%s[0-9]+$" $prefix) .metadata.name) (not .metadata.deletionTimestamp) -}}
+{{- $running = add1 $running -}}
+{{- if ge (trimPrefix $prefix .metadata.name | atoi) $replicas -}}
+{{- fail (printf "primaries.replicas: %s runs without a StatefulSet, and a new one would delete it. Leave the number as it was, and make it fewer in an upgrade of its own" .metadata.name) -}}
+{{- end -}}
+{{- range .spec.volumes -}}{{- if and (eq .name "data") (hasKey . "emptyDir") -}}{{- $isVolatile = true -}}{{- end -}}{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- /* With volumes Kubernetes makes no pod beside one that has none. */ -}}
+{{- if and (eq $running 1) $isVolatile (not (and $isEmptyDir (gt $replicas 1))) -}}
+{{- fail "storage.type: one primary runs, and its data would go with its pod. Say emptyDir and 2 primaries or more, and go on when they are in sync" -}}
 {{- end -}}
 {{- end }}

@@ -127,6 +127,19 @@ final class ChartRelease implements AutoCloseable {
                 .formatted(inSync)));
   }
 
+  /** Leaves so many primaries on {@code emptyDir} running without their StatefulSet. */
+  void orphans(int count) throws IOException {
+    delete("StatefulSet", "demo-primary");
+    delete("StatefulSet", "demo-secondary");
+    for (int i = 0; i < count; i++) {
+      api.put(
+          "/api/v1/namespaces/dns/pods/demo-primary-" + i,
+          yaml(
+              "{apiVersion: v1, kind: Pod, metadata: {name: demo-primary-%d}, spec: {volumes: [{name: data, emptyDir: {}}]}}"
+                  .formatted(i)));
+    }
+  }
+
   /** Makes a Secret of one's own, with such data. */
   void secret(String name, String data) throws IOException {
     api.put(

@@ -204,6 +204,29 @@ final class ChartValuesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3, pvc, 1, demo-primary-1 runs without a StatefulSet",
+    "3, pvc, 3, ''",
+    "1, pvc, 1, its data would go with its pod",
+    "1, pvc, 3, its data would go with its pod",
+    "1, emptyDir, 3, ''"
+  })
+  void a_new_set_takes_no_data_from_pods_that_run_without_one(
+      int running, String storage, int replicas, String refusal) throws IOException {
+    String values =
+        "{minInSync: 1, storage: {type: %s}, primaries: {replicas: %d}}"
+            .formatted(storage, replicas);
+    try (ChartRelease release = ChartRelease.with("storage: {type: emptyDir}")) {
+      release.orphans(running);
+      if (refusal.isEmpty()) {
+        release.install(values);
+      } else {
+        assertThatThrownBy(() -> release.install(values)).hasMessageContaining(refusal);
+      }
+    }
+  }
+
   @Test
   void a_kubernetes_that_is_too_old_is_refused() {
     assertThatThrownBy(() -> ChartRelease.on(30).close()).hasMessageContaining(">=1.31.0");

@@ -127,6 +127,31 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void pods_without_a_set_do_not_get_a_smaller_one() {
+    threePrimaries("smaller", "storage: {type: emptyDir}");
+    declare("primary: {replicas: 1}");
+    awaitMessage("the cluster has emptyDir");
+
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "smaller-primary");
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "smaller-secondary");
+
+    awaitMessage("smaller-primary-2 runs without a StatefulSet");
+    declare("primary: {replicas: 3}");
+    await().atMost(SOON).until(() -> primaries().has("spec"));
+  }
+
+  @Test
+  void the_only_pod_on_an_empty_dir_gets_no_set_with_volumes() {
+    primaries("only", 1, "primary: {replicas: 1}, storage: {type: emptyDir}");
+    declare("primary: {replicas: 3}");
+    awaitMessage("the cluster has emptyDir");
+
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "only-primary");
+
+    awaitMessage("say emptyDir and 2 primaries or more");
+  }
+
+  @Test
   void none_goes_at_which_a_change_has_got_stuck_if_the_next_one_is_needed() {
     threePrimaries("stuck", "");
     podsUpToDate(1);
@@ -360,14 +385,15 @@ class FewerPrimariesTest {
   }
 
   private void readyPod(String name) {
+    boolean hasVolumes = !primaries().at("/spec/volumeClaimTemplates").isEmpty();
     operator.apply(
         """
         apiVersion: v1
         kind: Pod
         metadata: {name: %s, labels: {zonekeeper.dev/cluster: %s}}
-        spec: {serviceAccountName: %2$s, containers: [{name: zonekeeper, image: none}]}
+        spec: {serviceAccountName: %2$s, containers: [{name: zonekeeper, image: none}], volumes: [%3$s]}
         """
-            .formatted(name, cluster));
+            .formatted(name, cluster, hasVolumes ? "" : "{name: data, emptyDir: {}}"));
     podIs(name, "True");
   }
 

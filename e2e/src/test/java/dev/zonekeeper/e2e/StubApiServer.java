@@ -34,6 +34,7 @@ final class StubApiServer implements AutoCloseable {
           new Kind("v1", "ConfigMap", "configmaps"),
           new Kind("v1", "Namespace", "namespaces"),
           new Kind("v1", "Secret", "secrets"),
+          new Kind("v1", "Pod", "pods"),
           new Kind("v1", "Service", "services"),
           new Kind("v1", "ServiceAccount", "serviceaccounts"),
           new Kind("apps/v1", "StatefulSet", "statefulsets"),
@@ -197,15 +198,20 @@ final class StubApiServer implements AutoCloseable {
     return KINDS.stream().map(Kind::groupVersion).distinct();
   }
 
-  /** Helm lists nothing but its own records. */
-  private static Optional<JsonNode> list(String path) {
+  /** Empty but for pods: it knows no selectors, by which Helm looks for its releases. */
+  private Optional<JsonNode> list(String path) {
     return KINDS.stream()
         .filter(kind -> path.endsWith("/" + kind.plural()))
         .findFirst()
         .map(kind -> {
           ObjectNode list = JSON.createObjectNode();
           list.put("apiVersion", kind.groupVersion()).put("kind", kind.kind() + "List");
-          list.putArray("items");
+          ArrayNode items = list.putArray("items");
+          objects.forEach((at, object) -> {
+            if (kind.kind().equals("Pod") && at.startsWith(path + "/")) {
+              items.add(object);
+            }
+          });
           return list;
         });
   }

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,7 +138,16 @@ final class ClusterUpkeep {
         new ClusterFiles(
             plan, name -> client.configMaps().inNamespace(plan.namespace()).withName(name).get());
     Optional<ConfigMap> file = files.last();
-    Changes changes = new Changes(plan, primaries, lease, file, readyPods(plan), hasKey || isFirst);
+    List<Pod> there = pods(plan).toList();
+    Changes changes =
+        new Changes(
+            plan,
+            primaries,
+            lease,
+            file,
+            names(there, Readiness::isPodReady),
+            names(there, ClusterUpkeep::isWithoutVolume),
+            hasKey || isFirst);
     if (plan.needsSpare() && (changes.isSpareAtWork() || isRollToBegin(changes))) {
       return change(cluster, plan.withSpare(), primaries, lease, isNew)
           .or(() -> spareStandsIn(plan));
@@ -302,9 +312,14 @@ final class ClusterUpkeep {
         .stream();
   }
 
-  private Set<String> readyPods(ClusterPlan plan) {
-    return pods(plan)
-        .filter(Readiness::isPodReady)
+  private static boolean isWithoutVolume(Pod pod) {
+    return pod.getSpec().getVolumes().stream()
+        .anyMatch(volume -> volume.getName().equals("data") && volume.getEmptyDir() != null);
+  }
+
+  private static Set<String> names(List<Pod> pods, Predicate<Pod> which) {
+    return pods.stream()
+        .filter(which)
         .map(pod -> pod.getMetadata().getName())
         .collect(Collectors.toSet());
   }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param primaries those that are there; null: none
  * @param file the cluster's ConfigMap that is there
  * @param ready the names of the pods that are ready
+ * @param withoutVolume the names of those whose data goes with them
  * @param hasClusterKey whether there is the Secret that members sign with
  */
 public record Changes(
@@ -37,6 +39,7 @@ public record Changes(
     Optional<Lease> lease,
     Optional<ConfigMap> file,
     Set<String> ready,
+    Set<String> withoutVolume,
     boolean hasClusterKey) {
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,40}[a-z0-9])?");
 
@@ -175,16 +178,10 @@ public record Changes(
     Set<String> inSync =
         lease.get().inSync().stream().map(MemberId::name).collect(Collectors.toSet());
     long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
+    boolean isVolatile = !plan.hasVolumes() || staying.stream().anyMatch(withoutVolume::contains);
     if (primaries == null) {
-      // Kubernetes replaces no ready pod before those that it has yet to make are ready: in sync.
-      boolean areOthersToBeMade =
-          staying.size() > 1 && staying.stream().filter(ready::contains).count() == 1;
-      return when(
-              !plan.hasVolumes() && left < (areOthersToBeMade ? 1 : 2),
-              inSync.stream().anyMatch(ready::contains)
-                  ? "storage.type: pods without a StatefulSet have the data; with emptyDir two that stay must be ready and in sync before they are replaced"
-                  : "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"
-                      .formatted(plan.name()))
+      return surplusWithoutSet(staying)
+          .or(() -> isVolatile ? copiesWithoutSet(staying, inSync, left) : Optional.empty())
           .or(() ->
               when(
                   inSync.stream().noneMatch(staying::contains),
@@ -206,14 +203,40 @@ public record Changes(
                     .formatted(primaries.getSpec().getReplicas())))
         .or(() ->
             when(
-                left == 1 && !plan.hasVolumes() && arePodsReplaced(),
+                left == 1 && isVolatile && arePodsReplaced(),
                 "primary.replicas: pods are being replaced, and with emptyDir the next one would take all data with it; leave it at %d until all pods are of one kind"
                     .formatted(primaries.getSpec().getReplicas())));
   }
 
+  /** A new set would delete them, at a time of its own and whoever is in sync. */
+  private Optional<String> surplusWithoutSet(Set<String> staying) {
+    return ready.stream()
+        .filter(pod -> pod.matches(plan.name(Kind.PRIMARY) + "-[0-9]+") && !staying.contains(pod))
+        .max(Comparator.naturalOrder())
+        .map(
+            "primary.replicas: %s runs without a StatefulSet, and a new one would delete it; leave the number as it was, and make it fewer in a change of its own"
+                ::formatted);
+  }
+
+  private Optional<String> copiesWithoutSet(Set<String> staying, Set<String> inSync, long left) {
+    // Kubernetes replaces no ready pod before those that it has yet to make are ready: in sync.
+    // With volumes it makes none beside a pod that has no volume.
+    boolean areOthersToBeMade =
+        !plan.hasVolumes()
+            && staying.size() > 1
+            && staying.stream().filter(ready::contains).count() == 1;
+    return when(
+        left < (areOthersToBeMade ? 1 : 2),
+        inSync.stream().anyMatch(ready::contains)
+            ? "storage.type: pods without a StatefulSet have the data; with emptyDir two that stay must be ready and in sync before they are replaced. To get them, say emptyDir and 2 primaries or more"
+            : "a cluster of this name was here before, and with emptyDir there is nothing to go on with: to begin anew, delete the Lease %s and all volumes that it has left"
+                .formatted(plan.name()));
+  }
+
   /** The same if there were to be one more primary. */
   public Changes withSpare() {
-    return new Changes(plan.withSpare(), primaries, lease, file, ready, hasClusterKey);
+    return new Changes(
+        plan.withSpare(), primaries, lease, file, ready, withoutVolume, hasClusterKey);
   }
 
   /** Whether there are more primaries than there shall be. */
