@@ -285,6 +285,34 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void primaries_that_were_scaled_to_none_come_back_though_a_change_waits_for_the_lead() {
+    threePrimaries("asleep", "");
+    leaseOf(3, 2);
+    declare("pods: {heapMiB: 100}");
+    awaitMessage("pods are replaced when all primaries are ready");
+
+    var _ =
+        operator
+            .client()
+            .leases()
+            .inNamespace(NAMESPACE)
+            .withName("asleep")
+            .patch(MERGE, "{\"spec\": {\"holderIdentity\": \"asleep-primary-1\"}}");
+    var _ =
+        operator
+            .client()
+            .apps()
+            .statefulSets()
+            .inNamespace(NAMESPACE)
+            .withName("asleep-primary")
+            .patch(MERGE, "{\"spec\": {\"replicas\": 0}}");
+
+    podsUpToDate(0);
+
+    await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 3);
+  }
+
+  @Test
   void nor_are_more_copies_asked_for_than_there_are() {
     threePrimaries("greedy", "");
     leaseOf(3, 2);

@@ -369,11 +369,11 @@ final class ClusterUpkeep {
       return refused(
           "primary.replicas: with emptyDir all data is in the pod of the only primary, and that would be replaced; make it 2 or more");
     }
-    boolean isAloneAndDown =
-        primaries.getSpec().getReplicas() == 1
-            && plan.hasVolumes()
+    // The only one is down, or somebody has scaled them to none: nobody could hand the lead over.
+    boolean isNobodyToWaitFor =
+        primaries.getSpec().getReplicas() <= (plan.hasVolumes() ? 1 : 0)
             && ClusterView.ready(primaries) == 0;
-    if (lease.isEmpty() || ClusterView.isChanging(primaries) || isAloneAndDown) {
+    if (lease.isEmpty() || ClusterView.isChanging(primaries) || isNobodyToWaitFor) {
       return Optional.empty();
     }
     int all = Math.min(primaries.getSpec().getReplicas(), plan.replicas(Kind.PRIMARY));
