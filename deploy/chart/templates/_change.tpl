@@ -132,7 +132,7 @@
 {{- end -}}
 {{- end -}}
 {{- $isReplaced := ne (dig "metadata" "annotations" "zonekeeper.dev/pod-hash" "" .set) (include "zonekeeper.podHash" .root) -}}
-{{- if and $isReplaced (eq $replicas 1) (eq $values.storage.type "emptyDir") (gt (dig "status" "readyReplicas" 0 .set | int) 0) -}}
+{{- if and $isReplaced (eq $replicas 1) (eq $values.storage.type "emptyDir") (lookup "coordination.k8s.io/v1" "Lease" .root.Release.Namespace $cluster) -}}
 {{- fail "primaries.replicas: with emptyDir all data is in the pod of the only primary, and these values would replace it. Make it 2 or more for this upgrade" -}}
 {{- end -}}
 {{- end }}

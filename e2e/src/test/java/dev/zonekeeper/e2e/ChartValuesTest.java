@@ -193,10 +193,10 @@ final class ChartValuesTest {
   void the_only_pod_that_has_the_data_is_not_replaced() throws IOException {
     String values = "minInSync: 1\nstorage: {type: emptyDir}\nprimaries: {replicas: %d}";
     try (ChartRelease release = ChartRelease.with(values.formatted(1))) {
-      release.put("StatefulSet", "demo-primary", "status: {readyReplicas: 1}");
-      release.install(values.formatted(1), "secondaries: {replicas: 4}");
+      release.install(values.formatted(1), "heapMiB: 100"); // it has never led
+      release.lease("demo-primary-0=a");
+      release.install(values.formatted(1), "heapMiB: 100", "secondaries: {replicas: 4}");
 
-      release.put("StatefulSet", "demo-primary", "status: {readyReplicas: 1}");
       assertThatThrownBy(() -> release.install(values.formatted(1), "heapMiB: 200"))
           .hasMessageContaining("all data is in the pod of the only primary");
 

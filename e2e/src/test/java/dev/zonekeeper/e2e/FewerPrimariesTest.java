@@ -287,10 +287,8 @@ class FewerPrimariesTest {
   @Test
   void primaries_that_were_scaled_to_none_come_back_though_a_change_waits_for_the_lead() {
     threePrimaries("asleep", "");
-    leaseOf(3, 2);
-    declare("pods: {heapMiB: 100}");
-    awaitMessage("pods are replaced when all primaries are ready");
-
+    declare("storage: {type: emptyDir}"); // while it is refused, the set is left alone
+    awaitMessage("the cluster has pvc");
     var _ =
         operator
             .client()
@@ -308,6 +306,8 @@ class FewerPrimariesTest {
             .patch(MERGE, "{\"spec\": {\"replicas\": 0}}");
 
     podsUpToDate(0);
+
+    declare("pods: {heapMiB: 100}");
 
     await().atMost(SOON).until(() -> primaries().at("/spec/replicas").asInt() == 3);
   }

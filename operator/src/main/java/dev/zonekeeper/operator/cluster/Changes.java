@@ -219,8 +219,8 @@ public record Changes(
   }
 
   private Optional<String> copiesWithoutSet(Set<String> staying, Set<String> inSync, long left) {
-    // Kubernetes replaces no ready pod before those that it has yet to make are ready: in sync.
-    // With volumes it makes none beside a pod that has no volume.
+    // The Rollout keeps the only ready pod until another one is ready: in sync.
+    // With volumes Kubernetes makes none beside a pod that has no volume.
     boolean areOthersToBeMade =
         !plan.hasVolumes()
             && staying.size() > 1

@@ -79,19 +79,23 @@ public record Rollout(
 
   /**
    * The last of the old ones; and those that it may mend, as Kubernetes waits for them. But not one
-   * that would take acknowledged data along.
+   * that would take acknowledged data along: before 1.37 Kubernetes replaces the last pod whatever
+   * has become of the others.
    */
   private int upTo(IntPredicate isOld, IntPredicate mayMend) {
     int last = numbers().filter(isOld).max().orElse(0);
     int broken = numbers().filter(mayMend).min().orElse(last);
-    int needed =
-        numbers()
-            .filter(
-                i -> set.getSpec().getVolumeClaimTemplates().isEmpty() && inSync.contains(name(i)))
-            .filter(i -> isOld.test(i) && pod(i).isPresent() && !isReady(i))
-            .max()
-            .orElse(-1);
+    int needed = numbers().filter(isOld).filter(this::mayHaveTheLastCopy).max().orElse(-1);
     return Math.max(Math.min(last, broken), needed + 1);
+  }
+
+  private boolean mayHaveTheLastCopy(int number) {
+    if (!set.getSpec().getVolumeClaimTemplates().isEmpty() || pod(number).isEmpty()) {
+      return false;
+    }
+    return isReady(number)
+        ? numbers().filter(this::isReady).count() == 1
+        : inSync.contains(name(number));
   }
 
   private IntStream numbers() {

@@ -35,6 +35,8 @@ class RolloutTest {
     "ooo, emptyDir, 1",
     "-OO, emptyDir, 2",
     "__O, pvc, 0",
+    "--O, emptyDir, 3",
+    "__O, emptyDir, 3",
     "O__, emptyDir, 1"
   })
   void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
@@ -65,6 +67,8 @@ class RolloutTest {
     "OO_, pvc, 2, 2",
     "_On, pvc, 2, 2",
     "nnO, emptyDir, 0, 3",
+    "--O, emptyDir, 3, 3",
+    "NNO, emptyDir, 3, 2",
     "-OO, pvc, 0, 0",
     "noO, pvc, 0, 0",
     "nOO, pvc, 0, 3",
