@@ -3,6 +3,10 @@
 # Sourced by ./zonekeeper and ./verify. Says what it does on stderr.
 
 readonly JAVA_WANTED=25
+readonly MAVEN_WANTED=3.10
+# The Maven that is fetched for a machine without one that is new enough.
+readonly MAVEN_FETCHED=3.10.3
+readonly MAVEN_SHA512=7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
 
 # BIND's programs are in folders that are not on everybody's path.
 PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
@@ -124,7 +128,7 @@ package_of() {
     named) echo bind9 ;;
     named-check* | rndc | tsig-keygen) echo bind9-utils ;;
     dig | nsupdate) echo bind9-dnsutils ;;
-    mvn) echo maven ;;
+    curl) printf '%s\n' ca-certificates curl ;;
     kdig | knsupdate) echo knot-dnsutils ;;
     knotd) echo knot ;;
     pdns_server | pdnsutil) echo pdns-server ;;
@@ -173,9 +177,36 @@ need_programs() {
   say "zonekeeper: not installed: ${missing[*]}"
   say "Install them and try again:"
   say "  Debian, Ubuntu:  sudo apt-get update && sudo apt-get install ${packages[*]}"
-  say "  Fedora:          sudo dnf install bind bind-utils maven"
-  say "  macOS:           brew install bind maven"
+  say "  Fedora:          sudo dnf install bind bind-utils"
+  say "  macOS:           brew install bind"
   exit 2
+}
+
+has_maven() {
+  local version
+  version=$(mvn --batch-mode --version 2>/dev/null | sed -n 's/^Apache Maven \([0-9.]*\).*/\1/p') &&
+    printf '%s\n' "$MAVEN_WANTED" "$version" | sort -C -t . -k 1,1n -k 2,2n
+}
+
+# Puts a Maven that is new enough on the path; after find_jdk. Debian's is too old, so it is fetched into the user's cache.
+find_maven() {
+  has_maven && return
+  local cache=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/zonekeeper name=apache-maven-$MAVEN_FETCHED work
+  if [ ! -d "$cache/$name" ]; then
+    need_programs curl
+    say "No Maven $MAVEN_WANTED or newer is on the path. Fetching $MAVEN_FETCHED into $cache"
+    work=$(mkdir -p "$cache" && mktemp -d "$cache/.maven.XXXXXX") || die "$cache cannot be written to"
+    if curl --fail --silent --show-error --location --max-time 600 --output "$work/archive" \
+      "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN_FETCHED/$name-bin.tar.gz" &&
+      [ "$({ sha512sum || shasum -a 512; } <"$work/archive" 2>/dev/null)" = "$MAVEN_SHA512  -" ] &&
+      tar -xzf "$work/archive" -C "$work"; then
+      mv "$work/$name" "$cache" 2>/dev/null || true # another may have been faster
+    fi
+    rm -rf "$work"
+    [ -d "$cache/$name" ] ||
+      die "Maven could not be fetched, or its checksum is wrong. Put $MAVEN_WANTED or newer on the path: https://maven.apache.org/download.cgi"
+  fi
+  PATH="$cache/$name/bin:$PATH"
 }
 
 # Maven with the JDK that was found; its own libraries' warnings about that JDK are not for our users.

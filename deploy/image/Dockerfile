@@ -5,7 +5,7 @@
 # deploy/image/build makes the same file system without an engine, by the same steps.
 
 ARG DEBIAN=debian:trixie-slim
-ARG MAVEN=maven:3-eclipse-temurin-25
+ARG MAVEN=maven:3.10-eclipse-temurin-25
 
 FROM ${DEBIAN} AS base
 ARG MIRROR=http://deb.debian.org

@@ -1,5 +1,6 @@
 package dev.zonekeeper.dns;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -92,6 +93,6 @@ public final class AliasedAnswer {
         owners.add(owner);
       }
     }
-    return owners;
+    return Collections.unmodifiableSet(owners);
   }
 }

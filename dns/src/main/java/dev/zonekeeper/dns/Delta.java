@@ -121,7 +121,7 @@ public record Delta(
     int half = consecutive.size() / 2; // most of them have nothing to do with it
     List<Delta> steps = new ArrayList<>(net(consecutive.subList(0, half)));
     steps.addAll(net(consecutive.subList(half, consecutive.size())));
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** Whether it removes a record and adds another that differs in the case of letters alone. */

@@ -63,7 +63,7 @@ final class ClusterExtension
     // A store looks into that of the whole run, too, so a cluster of one class has a key of its
     // own.
     String name = shared ? "cluster" : context.getUniqueId();
-    holder = store.getOrComputeIfAbsent(name, key -> new Holder(), Holder.class);
+    holder = store.computeIfAbsent(name, key -> new Holder(), Holder.class);
     if (holder.cluster != null) {
       makeWhole(); // what a class does before its first test finds it so, too
     }

@@ -35,7 +35,7 @@ final class KubernetesExtension implements BeforeAllCallback {
         context
             .getRoot()
             .getStore(NAMESPACE)
-            .getOrComputeIfAbsent("release", key -> new Holder(), Holder.class);
+            .computeIfAbsent("release", key -> new Holder(), Holder.class);
     if (holder.release == null) {
       holder.release = KubernetesRelease.start();
     }

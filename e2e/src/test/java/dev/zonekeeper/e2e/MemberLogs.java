@@ -141,7 +141,7 @@ final class MemberLogs {
   private Map<String, Path> files() {
     Path members = cluster.resolve("members");
     if (!Files.isDirectory(members)) {
-      return Map.of();
+      return new TreeMap<>();
     }
     try (Stream<Path> folders = Files.list(members)) {
       return folders

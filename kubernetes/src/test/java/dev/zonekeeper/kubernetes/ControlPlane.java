@@ -84,7 +84,7 @@ final class ControlPlane implements AutoCloseable {
       return context
           .getRoot()
           .getStore(ExtensionContext.Namespace.GLOBAL)
-          .getOrComputeIfAbsent(
+          .computeIfAbsent(
               ControlPlane.class, key -> started(programs().orElseThrow()), ControlPlane.class);
     }
 

@@ -81,7 +81,7 @@ public final class DeltaLog {
     while (next != null && chain.size() < deltas.size()) {
       chain.add(next);
       if (next.to().getSerial() == to) {
-        return chain;
+        return List.copyOf(chain);
       }
       next = deltas.get(next.to().getSerial());
     }

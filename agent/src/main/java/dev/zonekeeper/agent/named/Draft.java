@@ -121,7 +121,7 @@ final class Draft {
         }
       }
     }
-    return same;
+    return Map.copyOf(same);
   }
 
   private static String typeOf(String rule) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -26,7 +27,7 @@ record LeaseFile(Path path) {
     } catch (IOException none) {
       return Map.of();
     }
-    return members;
+    return Collections.unmodifiableMap(members);
   }
 
   void delete() throws IOException {
