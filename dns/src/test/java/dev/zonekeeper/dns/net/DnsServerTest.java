@@ -681,9 +681,16 @@ class DnsServerTest {
   @Test
   void itStartsWhileOtherThreadsStartPrograms() throws Exception {
     List<InetSocketAddress> free = new ArrayList<>();
-    for (int i = 0; i < 300; i++) {
-      free.add(server(ServerLimits.DEFAULT, ECHO).address());
+    // Not ports that the system hands out: any client of this machine might get one in between.
+    for (int port = 9_000; port < 9_300; port++) {
+      var at = new InetSocketAddress(LOOPBACK.getAddress(), port);
+      try {
+        free.add(server(at, ServerLimits.DEFAULT, ECHO).address());
+      } catch (BindException _) {
+        // somebody else's
+      }
     }
+    assertThat(free).isNotEmpty();
     closeAll();
     open.clear();
     AtomicBoolean enough = new AtomicBoolean();
