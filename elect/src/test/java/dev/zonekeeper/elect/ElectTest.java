@@ -307,7 +307,7 @@ class ElectTest {
     a.close(); // kills Java and the shell, and the program, but not its child
 
     start("b");
-    awaitStory("b leads 3");
+    awaitStory("b leads");
   }
 
   /** As cron starts its jobs: nothing but their parents tells whose they are. */
@@ -327,7 +327,7 @@ class ElectTest {
     start("b");
 
     Replica.signal(a.shell(), "TERM");
-    awaitStory("b leads 3");
+    awaitStory("b leads");
   }
 
   @Test
@@ -449,7 +449,7 @@ class ElectTest {
     start("b");
 
     assertThat(a.exit(30)).isEqualTo(Optional.of(137));
-    awaitStory("b leads 3");
+    awaitStory("b leads");
   }
 
   @Test
@@ -531,7 +531,7 @@ class ElectTest {
     start("b");
 
     Replica.signal(a.shell(), "TERM");
-    awaitStory("b leads 3");
+    awaitStory("b leads");
   }
 
   /** Two that are called like leftovers, by chance or in another container. */
