@@ -68,7 +68,16 @@ final class ZoneAdd implements Callable<Integer> {
           .writer()
           .ifPresent(k -> terminal.out().println("It is changed with the key in " + k.file()));
     }
+    added.above().ifPresent(above -> tellOfZoneAbove(zone, above));
     return 0;
+  }
+
+  private void tellOfZoneAbove(Name zone, Name above) {
+    terminal
+        .out()
+        .println(
+            "Records that %s has at and below %s are hidden by it, and are not moved; they are back after: zonekeeper zone remove %2$s"
+                .formatted(above.toString(true), zone.toString(true)));
   }
 
   private List<InetSocketAddress> targets() throws OperationFailed {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.xbill.DNS.Name;
@@ -26,8 +27,11 @@ public final class ZoneAddition {
    *
    * @param writer the key that may change the zone; empty when the cluster has none
    * @param isSignedElsewhere whether it is served as it is, and nobody may change it
+   * @param above the closest zone of the cluster that it lies below: nobody is shown any more what
+   *     that one has at the new zone's names
    */
-  public record Added(Optional<ClusterFile.Key> writer, boolean isSignedElsewhere) {}
+  public record Added(
+      Optional<ClusterFile.Key> writer, boolean isSignedElsewhere, Optional<Name> above) {}
 
   /** Tells {@code progress} what it waits for. */
   public ZoneAddition(Place place, Progress progress, InstantSource clock) {
@@ -56,6 +60,11 @@ public final class ZoneAddition {
     StatusReader reader = new StatusReader(place);
     checkNotServed(reader.read(), zone.toString(true));
     Optional<ClusterFile.Key> writer = writer(place.cluster(), key);
+    Optional<Name> above =
+        place.cluster().zones().stream()
+            .map(ClusterFile.Zone::name)
+            .filter(zone::subdomain)
+            .max(Comparator.comparingInt(Name::labels));
     String id = Ids.next();
     Seed seed = seed(zone, id, file);
     FileChange.addingZone(waiting, place)
@@ -70,7 +79,7 @@ public final class ZoneAddition {
             List.of(zone.toString(true)),
             seed.kept());
     waiting.until(() -> reader.read().missing(zone.toString(true)), SERVED);
-    return new Added(writer, seed.isSigned());
+    return new Added(writer, seed.isSigned(), above);
   }
 
   private record Seed(Path kept, boolean isSigned) {}

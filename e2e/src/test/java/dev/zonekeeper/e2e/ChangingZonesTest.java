@@ -61,6 +61,19 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  void a_zone_below_another_says_what_it_hides_and_that_is_back_when_it_goes() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    write("host.lab");
+
+    assertThat(cluster.zonekeeper("zone add", "lab." + zone).expect(0).out())
+        .contains("Records that %s has at and below lab.%<s are hidden".formatted(zone));
+    assertThat(atTheLeader("host.lab")).isEmpty();
+
+    cluster.zonekeeper("zone remove", "lab." + zone).expect(0);
+    assertThat(atTheLeader("host.lab")).containsExactly(ADDRESS);
+  }
+
+  @Test
   void a_zone_made_again_has_nothing_of_the_first_though_a_member_was_away() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     write("old");

@@ -325,6 +325,19 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void nor_all_that_there_are_between_two_pods_that_are_replaced() {
+    threePrimaries("between", "");
+    podsUpToDate(1);
+
+    declare("minInSync: 3");
+
+    awaitMessage("with 3 writes would stop for each");
+    assertThat(clusterFile()).contains("\"minInSync\" : 2");
+    podsUpToDate(3);
+    await().atMost(SOON).until(() -> clusterFile().contains("\"minInSync\" : 3"));
+  }
+
+  @Test
   void nor_by_going_back_to_the_default() {
     threePrimaries("reverted", "minInSync: 1");
     leaseOf(3, 1);
@@ -332,6 +345,34 @@ class FewerPrimariesTest {
     declare("primary: {replicas: 3}");
 
     awaitMessage("1 are in sync, and with 2 writes would stop");
+  }
+
+  @Test
+  void fewer_copies_do_not_wait_with_a_change_of_pods() {
+    threePrimaries("urgent", "");
+    leaseOf(3, 1);
+    declare("pods: {heapMiB: 100}");
+    awaitMessage("pods are replaced when all primaries are ready and in sync");
+    JsonNode before = primaries().at("/spec");
+
+    declare("pods: {heapMiB: 100}, minInSync: 1");
+
+    await().atMost(SOON).until(() -> clusterFile().contains("\"minInSync\" : 1"));
+    assertThat(primaries().at("/spec")).isEqualTo(before);
+  }
+
+  @Test
+  void a_change_that_may_mend_a_pod_is_made_also_if_no_operator_ran_when_it_was_asked_for() {
+    threePrimaries("patient", "");
+    podIs("patient-primary-1", "False");
+    leaseOf(3, 2);
+    JsonNode before = primaries().at("/spec/template");
+    operator.stop();
+    declare("pods: {heapMiB: 100}");
+
+    operator.start();
+
+    await().atMost(SOON).until(() -> !primaries().at("/spec/template").equals(before));
   }
 
   @Test

@@ -47,6 +47,10 @@ import java.util.stream.Stream;
 final class ClusterUpkeep {
   private static final String CLUSTER = "zonekeeper.dev/cluster";
   private static final String FIELD_MANAGER = "zonekeeper-operator";
+  private static final String WAITING = "Waiting";
+
+  /** On the primaries' set: the generation of the resource that it was last made of. */
+  private static final String GENERATION = "zonekeeper.dev/generation";
 
   /** After that objects are put right again though nobody has changed the resource. */
   private static final Duration REPEAT = Duration.ofMinutes(1);
@@ -65,7 +69,11 @@ final class ClusterUpkeep {
    * @param reason {@code Refused}: somebody has to change something; {@code Waiting}: it comes to
    *     pass by itself
    */
-  record Obstacle(String reason, String message) {}
+  record Obstacle(String reason, String message) {
+    boolean isWaiting() {
+      return reason.equals(WAITING);
+    }
+  }
 
   ClusterUpkeep(KubernetesClient client, Api api, Events events) {
     this.client = client;
@@ -164,14 +172,14 @@ final class ClusterUpkeep {
       if (primaries != null) {
         // Members go on as they are, and clients must find them.
         objects.owned().stream().filter(Service.class::isInstance).forEach(this::make);
-        callBack(plan, file, pods);
+        meanwhile(plan, file, pods, false);
       }
       return refused(refusal.get());
     }
     if (isNew) {
       Optional<Obstacle> obstacle = rehearse(cluster, plan, primaries, lease, objects);
       if (obstacle.isPresent()) {
-        callBack(plan, file, pods);
+        meanwhile(plan, file, pods, obstacle.get().isWaiting());
         return obstacle;
       }
     }
@@ -187,6 +195,10 @@ final class ClusterUpkeep {
       if (!isPrimaries(object, plan)) {
         HasMetadata _ = apply(object, false);
       } else if (leaving.isEmpty()) {
+        object
+            .getMetadata()
+            .getAnnotations()
+            .put(GENERATION, "" + cluster.getMetadata().getGeneration());
         roll(plan, (StatefulSet) object, primaries, lease);
       }
     }
@@ -248,10 +260,16 @@ final class ClusterUpkeep {
     return plan.namespace() + "/" + plan.name();
   }
 
-  /** Who was about to go may lead now, and members follow nobody whom their file lacks. */
-  private void callBack(ClusterPlan plan, Optional<ConfigMap> file, int pods) {
+  /**
+   * Who was about to go may lead now, and members follow nobody whom their file lacks. And a lower
+   * {@code minInSync} that somebody has named does not wait with the rest: it is wanted for just
+   * those members that the change waits for.
+   */
+  private void meanwhile(ClusterPlan plan, Optional<ConfigMap> file, int pods, boolean isWaiting) {
+    int copies =
+        isWaiting && plan.spec().minInSync() != null ? plan.minInSync() : Integer.MAX_VALUE;
     file.filter(_ -> pods > 0)
-        .flatMap(there -> ClusterObjects.withAllPrimaries(plan, there, pods))
+        .flatMap(there -> ClusterObjects.meanwhile(plan, there, pods, copies))
         .ifPresent(back -> apply(back, false));
   }
 
@@ -273,7 +291,7 @@ final class ClusterUpkeep {
   private static Optional<Obstacle> spareStandsIn(ClusterPlan plan) {
     return Optional.of(
         new Obstacle(
-            "Waiting",
+            WAITING,
             "%s-%d stands in while pods are being replaced; if it finds no place, primary.maxUnavailable: 1 does without it, and writes stop for each pod"
                 .formatted(plan.name(Kind.PRIMARY), plan.replicas(Kind.PRIMARY))));
   }
@@ -297,7 +315,7 @@ final class ClusterUpkeep {
         ? Optional.empty()
         : Optional.of(
             new Obstacle(
-                "Waiting",
+                WAITING,
                 "pods go when the leader has taken their members out of the primary set: "
                     + String.join(", ", needed)));
   }
@@ -384,7 +402,7 @@ final class ClusterUpkeep {
     if (ClusterView.ready(primaries) < all || inSync < all) {
       return Optional.of(
           new Obstacle(
-              "Waiting",
+              WAITING,
               "pods are replaced when all primaries are ready and in sync; of %d %d are ready and %d in sync"
                   .formatted(all, ClusterView.ready(primaries), inSync)));
     }
@@ -402,7 +420,7 @@ final class ClusterUpkeep {
           "LeadMoved",
           "pods are going to be replaced; %s leads until it is replaced last".formatted(first));
     }
-    return Optional.of(new Obstacle("Waiting", "the lead goes to " + first));
+    return Optional.of(new Obstacle(WAITING, "the lead goes to " + first));
   }
 
   /**
@@ -421,9 +439,10 @@ final class ClusterUpkeep {
             .collect(Collectors.toSet());
     int inSync = lease.inSync().size();
     boolean isDataSafe = inSync > 1 || !primaries.getSpec().getVolumeClaimTemplates().isEmpty();
-    Applied last = applied.get(cluster.getMetadata().getUid());
+    String madeOf = primaries.getMetadata().getAnnotations().getOrDefault(GENERATION, "");
     boolean isAskedFor =
-        last != null && !last.generation.equals(cluster.getMetadata().getGeneration());
+        madeOf.matches("[0-9]{1,18}")
+            && Long.parseLong(madeOf) < cluster.getMetadata().getGeneration();
     boolean isFirst =
         stuck.contains(plan.name(Kind.PRIMARY) + "-" + (primaries.getSpec().getReplicas() - 1));
     return !stuck.isEmpty() && isDataSafe && (isAskedFor || isFirst || inSync != plan.minInSync());

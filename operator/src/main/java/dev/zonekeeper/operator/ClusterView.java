@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -93,12 +94,14 @@ record ClusterView(
     boolean isChanging = isChanging(primaries) || isChanging(secondaries);
     String members =
         "%d of %d primaries are ready and %d in sync; %d of %d secondaries are ready"
-            .formatted(
-                ready(primaries),
-                wanted,
-                inSync.size(),
-                ready(secondaries),
-                plan.replicas(Kind.SECONDARY));
+                .formatted(
+                    ready(primaries),
+                    wanted,
+                    inSync.size(),
+                    ready(secondaries),
+                    plan.replicas(Kind.SECONDARY))
+            + unmade(primaries)
+            + unmade(secondaries);
     boolean isAnyReady = ready(primaries) > 0; // the Lease of those who are gone names a leader yet
     boolean isWritable = isAnyReady && leader.isPresent() && inSync.size() >= plan.minInSync();
     String writes =
@@ -141,6 +144,19 @@ record ClusterView(
             !isWhole && !isChanging ? "MembersMissing" : "None",
             members,
             now));
+  }
+
+  /** Why Kubernetes makes none, as for a quota or a policy, is in the set's events alone. */
+  private static String unmade(StatefulSet set) {
+    if (set == null || set.getStatus() == null) {
+      return "";
+    }
+    int missing =
+        set.getSpec().getReplicas() - Objects.requireNonNullElse(set.getStatus().getReplicas(), 0);
+    return missing <= 0
+        ? ""
+        : "; %s lacks %d pod(s): if that lasts, `kubectl describe statefulset %1$s` says why"
+            .formatted(set.getMetadata().getName(), missing);
   }
 
   static int ready(StatefulSet set) {

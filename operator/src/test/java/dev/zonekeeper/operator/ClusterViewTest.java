@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,13 +31,17 @@ class ClusterViewTest {
           "home");
 
   private static StatefulSet members(int all, int updated, int ready) {
+    return members(all, all, updated, ready);
+  }
+
+  private static StatefulSet members(int all, int made, int updated, int ready) {
     return Serialization.unmarshal(
         """
-        metadata: {generation: 1}
+        metadata: {name: set, generation: 1}
         spec: {replicas: %d}
-        status: {observedGeneration: 1, updatedReplicas: %d, readyReplicas: %d}
+        status: {observedGeneration: 1, replicas: %d, updatedReplicas: %d, readyReplicas: %d}
         """
-            .formatted(all, updated, ready),
+            .formatted(all, made, updated, ready),
         StatefulSet.class);
   }
 
@@ -53,6 +58,18 @@ class ClusterViewTest {
         Duration.ofSeconds(5),
         members,
         Optional.empty());
+  }
+
+  @Test
+  void the_status_says_where_to_look_for_pods_that_kubernetes_does_not_make() {
+    ClusterView view =
+        new ClusterView(PLAN, members(3, 2, 2, 2), members(2, 2, 2), Optional.of(lease(2)), 0);
+
+    Bind9ClusterStatus status = view.status(new Bind9Cluster(), Optional.empty(), Instant.EPOCH);
+
+    assertThat(status.conditions().getFirst().getMessage())
+        .endsWith(
+            "ready; set lacks 1 pod(s): if that lasts, `kubectl describe statefulset set` says why");
   }
 
   @ParameterizedTest

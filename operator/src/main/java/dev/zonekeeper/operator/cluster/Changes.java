@@ -77,10 +77,17 @@ public record Changes(
   /** Members that are not in the primary set yet come in when they have all data. */
   private Optional<String> moreCopies(Lease now) {
     int required = Math.min(plan.minInSync(), now.primaries().size());
+    if (required <= Configuration.minInSync(file)) {
+      return Optional.empty();
+    }
     return when(
-        required > now.inSync().size() && required > Configuration.minInSync(file),
+        required > now.inSync().size(),
         "minInSync: %d are in sync, and with %d writes would stop; it is done when more are. What is to bring them back must be a change of its own"
-            .formatted(now.inSync().size(), plan.minInSync()));
+            .formatted(now.inSync().size(), plan.minInSync()))
+        .or(() -> when(
+            required >= primaries.getSpec().getReplicas() && !plan.mayStopWrites() && arePodsReplaced(),
+            "minInSync: pods are being replaced, and with %d writes would stop for each; it is done when all pods are of one kind"
+                .formatted(plan.minInSync())));
   }
 
   private Optional<String> times() {

@@ -54,13 +54,16 @@ public record ClusterObjects(
   }
 
   /**
-   * The ConfigMap that is there, with that many primaries again; empty if it has no fewer.
+   * The ConfigMap that is there, for the time in which a change is not made; empty if it needs no
+   * other.
    *
+   * @param primaries it names at least so many again
+   * @param minInSync it asks for at most so many copies
    * @throws IllegalArgumentException it is damaged
    */
-  public static Optional<ConfigMap> withAllPrimaries(
-      ClusterPlan plan, ConfigMap file, int primaries) {
-    return Configuration.withAtLeast(primaries, plan, file);
+  public static Optional<ConfigMap> meanwhile(
+      ClusterPlan plan, ConfigMap file, int primaries, int minInSync) {
+    return Configuration.meanwhile(plan, file, primaries, minInSync);
   }
 
   /** The StatefulSet of the primary set alone. */

@@ -84,12 +84,20 @@ final class Configuration {
     return !content.path("zones").isEmpty() || !content.path("keys").isEmpty();
   }
 
-  static Optional<ConfigMap> withAtLeast(int primaries, ClusterPlan plan, ConfigMap before) {
-    ObjectNode file = read(Optional.of(before));
-    if (file.path("primaries").asInt(primaries) >= primaries) {
+  static Optional<ConfigMap> meanwhile(
+      ClusterPlan plan, ConfigMap before, int primaries, int minInSync) {
+    ObjectNode there = read(Optional.of(before));
+    ObjectNode file = there.deepCopy();
+    if (there.path("primaries").asInt(primaries) < primaries) {
+      file.put("primaries", primaries);
+    }
+    if (there.path("minInSync").asInt(minInSync) > minInSync) {
+      file.put("minInSync", minInSync);
+    }
+    if (file.equals(there)) {
       return Optional.empty();
     }
-    file.put("primaries", primaries).put("revision", file.path("revision").asInt() + 1);
+    file.put("revision", file.path("revision").asInt() + 1);
     return Optional.of(
         new ConfigMapBuilder()
             .withMetadata(plan.metadata(plan.name()))
