@@ -185,6 +185,19 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void so_it_does_if_their_set_is_made_anew_for_other_storage() {
+    primaries("grown", 2, "primary: {replicas: 2}");
+    declare("primary: {replicas: 2}, storage: {size: 2Gi}, pods: {heapMiB: 100}");
+    awaitMessage("the cluster has 1Gi");
+
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "grown-secondary");
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "grown-primary");
+
+    awaitMessage("grown-primary-2 stands in");
+    assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void so_it_does_if_the_second_comes_with_that_change() {
     primaries("second", 1, "primary: {replicas: 1}");
 

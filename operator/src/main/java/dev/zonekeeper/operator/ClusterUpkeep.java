@@ -276,8 +276,10 @@ final class ClusterUpkeep {
   private boolean isRollToBegin(Changes changes) {
     ClusterPlan plan = changes.plan();
     StatefulSet now = changes.primaries();
-    return now != null
-        && (changes.hasSurplus()
+    if (now == null) {
+      return changes.mayNewSetReplacePods() && changes.withSpare().refusal().isEmpty();
+    }
+    return (changes.hasSurplus()
             || ClusterView.ready(now) >= Math.max(1, now.getSpec().getReplicas()))
         && changes.withSpare().refusal().isEmpty()
         && hasOtherPods(apply(ClusterObjects.primaries(plan), true), now);

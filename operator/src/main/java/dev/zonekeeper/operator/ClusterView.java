@@ -103,12 +103,13 @@ record ClusterView(
             + unmade(primaries)
             + unmade(secondaries);
     boolean isAnyReady = ready(primaries) > 0; // the Lease of those who are gone names a leader yet
-    boolean isWritable = isAnyReady && leader.isPresent() && inSync.size() >= plan.minInSync();
+    int copies = Math.min(inSync.size(), ready(primaries)); // the Lease names minInSync, at least
+    boolean isWritable = isAnyReady && leader.isPresent() && copies >= plan.minInSync();
     String writes =
         leader.isEmpty() || !isAnyReady
             ? "nobody leads"
-            : "%s leads; %d in sync, and an update needs %d"
-                .formatted(leader.get(), inSync.size(), plan.minInSync());
+            : "%s leads; %d ready and in sync, and an update needs %d"
+                .formatted(leader.get(), copies, plan.minInSync());
     return List.of(
         obstacle
             .map(why ->

@@ -82,6 +82,7 @@ class ClusterViewTest {
           3 | 3 | 3 | 1 | NotReady    | LeaderInSync | WritesAvailable Degraded
           3 | 3 | 2 | 2 | NotReady    | LeaderInSync | WritesAvailable Degraded
           3 | 1 | 1 | 2 | NotReady    | TooFewInSync | Degraded
+          3 | 1 | 2 | 2 | NotReady    | TooFewInSync | Degraded
           3 | 0 | 3 | 2 | NotReady    | NoLeader     | Degraded
           1 | 2 | 2 | 2 | Progressing | LeaderInSync | WritesAvailable Progressing
           """)

@@ -178,10 +178,7 @@ public record Changes(
     if (lease.isEmpty()) {
       return Optional.empty();
     }
-    Set<String> staying =
-        IntStream.range(0, plan.replicas(Kind.PRIMARY))
-            .mapToObj(i -> plan.name(Kind.PRIMARY) + "-" + i)
-            .collect(Collectors.toSet());
+    Set<String> staying = staying();
     Set<String> inSync =
         lease.get().inSync().stream().map(MemberId::name).collect(Collectors.toSet());
     long left = staying.stream().filter(inSync::contains).filter(ready::contains).count();
@@ -215,6 +212,12 @@ public record Changes(
                     .formatted(primaries.getSpec().getReplicas())));
   }
 
+  private Set<String> staying() {
+    return IntStream.range(0, plan.replicas(Kind.PRIMARY))
+        .mapToObj(i -> plan.name(Kind.PRIMARY) + "-" + i)
+        .collect(Collectors.toSet());
+  }
+
   /** A new set would delete them, at a time of its own and whoever is in sync. */
   private Optional<String> surplusWithoutSet(Set<String> staying) {
     return ready.stream()
@@ -244,6 +247,16 @@ public record Changes(
   public Changes withSpare() {
     return new Changes(
         plan.withSpare(), primaries, lease, file, ready, withoutVolume, hasClusterKey);
+  }
+
+  /**
+   * Whether all pods run without a set, as in a change of storage, and a new one may replace them
+   * by itself. With volumes it does not if they have none.
+   */
+  public boolean mayNewSetReplacePods() {
+    return primaries == null
+        && ready.containsAll(staying())
+        && !(plan.hasVolumes() && staying().stream().anyMatch(withoutVolume::contains));
   }
 
   /** Whether there are more primaries than there shall be. */
