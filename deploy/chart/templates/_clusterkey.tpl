@@ -55,6 +55,9 @@
 {{- end -}}
 {{- $wanted := .Values.clusterKey.names | default $names | default (list "zonekeeper-cluster") -}}
 {{- range $wanted -}}
+{{- if and (gt (len .) 62) (not (has . $names)) -}}
+{{- fail (printf "clusterKey.names: expected at most 62 characters, found %s" .) -}}
+{{- end -}}
 {{- $next = append $next (index $there . | default (include "zonekeeper.keyLines" (include "zonekeeper.key" (dict "name" . "secret" (randBytes 32))) | trim)) -}}
 {{- end -}}
 {{- $changed = dig "metadata" "annotations" "zonekeeper.dev/key-changed" "" (lookup "v1" "Secret" .Release.Namespace $own) -}}

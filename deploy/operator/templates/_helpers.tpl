@@ -55,3 +55,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
   resources: [events]
   verbs: [create]
 {{- end }}
+
+{{/* NAMESPACE/NAME of the cluster that the values ask for; empty: none. */}}
+{{- define "operator.firstCluster" -}}
+{{- if (.Values.cluster).name -}}
+{{ .Values.cluster.namespace | default .Release.Namespace }}/{{ .Values.cluster.name }}
+{{- end -}}
+{{- end }}

@@ -1,3 +1,14 @@
+{{- /* An upgrade goes by the annotation of the object that is there, and kubectl may have taken it off. */}}
+{{- if .Release.IsUpgrade }}
+{{- $operator := lookup "apps/v1" "Deployment" .Release.Namespace (include "operator.name" .) }}
+{{- $before := dig "metadata" "annotations" "zonekeeper.dev/first-cluster" "" $operator }}
+{{- if and $before (ne $before (include "operator.firstCluster" .)) }}
+{{- $there := lookup "zonekeeper.dev/v1alpha1" "Bind9Cluster" (dir $before) (base $before) }}
+{{- if and $there (ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" $there) "keep") }}
+{{- fail (printf "cluster.name: Helm would delete Bind9Cluster %s, and its pods; name it again, or first: kubectl -n %s annotate --overwrite bind9cluster %s helm.sh/resource-policy=keep" $before (dir $before) (base $before)) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with .Values.cluster }}
 {{- if .name }}
 {{- $namespace := .namespace | default $.Release.Namespace }}

@@ -5,6 +5,8 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "operator.labels" . | nindent 4 }}
+  annotations:
+    zonekeeper.dev/first-cluster: {{ include "operator.firstCluster" . | quote }}
 spec:
   replicas: {{ int .Values.replicas }}
   selector:

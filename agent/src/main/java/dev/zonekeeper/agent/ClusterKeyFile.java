@@ -24,7 +24,7 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
 
   private final Predicate<String> algorithms;
   private final Consumer<String> onMistake;
-  private boolean hasKeys;
+  private List<TsigKey> had = List.of();
 
   /**
    * @param algorithms whether BIND has the one of that name
@@ -52,12 +52,12 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
     }
     if (!mistakes.isEmpty()) {
       onMistake.accept(mistakes.getFirst());
-      if (hasKeys || good.isEmpty()) {
+      if (!had.isEmpty() || good.isEmpty()) {
         throw new IOException(file + ": " + mistakes.getFirst());
       }
     }
     mistakes.forEach(why -> LOG.warn("{}: a key is left out: {}", file, why));
-    hasKeys = true;
+    had = good;
     return new ClusterKeys(good);
   }
 
@@ -66,6 +66,17 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
     KeyRing.of(Stream.concat(before.stream(), Stream.of(key)).toList()); // refuses two of one name
     if (key.name().equals(ClientKeys.OF_THE_AGENT)) {
       throw new IOException(key.name() + " is the name of another key");
+    }
+    if (ClusterKeys.excess(key) > 0 && !had.contains(key)) {
+      String why =
+          "the name %s is %d character(s) too long for %s: members could not follow a zone with long names in its SOA record"
+              .formatted(key.name(), ClusterKeys.excess(key), key.algorithm());
+      if (!had.isEmpty()) {
+        throw new IOException(why);
+      }
+      // The others may sign with it.
+      LOG.error("{}; change the cluster's key", why);
+      onMistake.accept(why);
     }
   }
 }

@@ -43,6 +43,27 @@ class ClusterKeyFileTest {
   }
 
   @Test
+  void aNewKeyMustLeaveRoomForTheLongestSoaRecord() throws IOException {
+    keys.load(file(GOOD.statement()));
+    String strong = called("k".repeat(31)).replace("sha256", "sha512");
+
+    assertThat(keys.load(file(GOOD.statement() + called("k".repeat(62)))).all()).hasSize(2);
+    assertThatThrownBy(() -> keys.load(file(GOOD.statement() + called("k".repeat(63)))))
+        .hasMessageContaining("1 character(s) too long for hmac-sha256");
+    assertThatThrownBy(() -> keys.load(file(GOOD.statement() + strong)))
+        .hasMessageContaining("1 character(s) too long for hmac-sha512");
+  }
+
+  @Test
+  void oneThatDoesNotIsToldOfAtTheStartAndCanBeChanged() throws IOException {
+    String old = called("k".repeat(63));
+
+    assertThat(keys.load(file(old)).all()).hasSize(1);
+    assertThat(keys.load(file(old + GOOD.statement())).all()).hasSize(2);
+    assertThat(told).singleElement().asString().contains("too long");
+  }
+
+  @Test
   void withoutAGoodKeyItDoesNotStart() {
     assertThatThrownBy(() -> keys.load(file(called("two..dots"))))
         .hasMessageContaining("cluster.key: ");

@@ -12,6 +12,9 @@ import org.xbill.DNS.Name;
  * @param all the first one first, at least one; their names differ, for {@code named} has them, too
  */
 public record ClusterKeys(List<TsigKey> all) {
+  /** Octets of a TSIG record with HMAC-SHA256 and a name of 62 characters. */
+  private static final int LONGEST_SIGNATURE = 135;
+
   /** Takes a copy of the list. */
   public ClusterKeys {
     all = all.stream().distinct().toList();
@@ -19,6 +22,15 @@ public record ClusterKeys(List<TsigKey> all) {
       throw new IllegalArgumentException("expected a key, found none");
     }
     KeyRing.of(all);
+  }
+
+  /**
+   * By how many characters the key's name is too long for members; 0 if it is not. BIND asks for
+   * changes (RFC 1995 section 3) in 512 octets or not at all, and the names of a zone's SOA record
+   * may take all that its signature leaves.
+   */
+  public static int excess(TsigKey key) {
+    return Math.max(0, TsigChain.overhead(key) - LONGEST_SIGNATURE);
   }
 
   /** The key that this member signs with. */

@@ -493,6 +493,8 @@ final class ChartObjectsTest {
   @Test
   void a_long_name_is_refused_before_kubernetes_does() throws IOException {
     assertThat(ChartRelease.refusal("clusterName: " + "a".repeat(43))).contains("clusterName");
+    assertThat(ChartRelease.refusal("clusterKey: {names: [%s]}".formatted("a".repeat(63))))
+        .contains("at most 62");
   }
 
   private static JsonNode clusterFile(ChartRelease of) throws IOException {

@@ -3,9 +3,11 @@ package dev.zonekeeper.e2e;
 import static dev.zonekeeper.e2e.OperatorOnApi.SOON;
 import static dev.zonekeeper.e2e.OperatorOnApi.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.marcnuri.helm.Helm;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.ApiServer;
@@ -14,9 +16,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -129,7 +133,7 @@ class DeclaredClustersTest {
 
   /** As a prune does it: each by a request of its own, and each is looked at by itself. */
   @Test
-  void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records() {
+  void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records_and_names() {
     List<String> names = IntStream.range(0, 15).mapToObj(i -> "pruned" + i).toList();
     names.forEach(name -> operator.apply(zone(name, ""), address(name)));
     names.forEach(name -> operator.awaitReason("ARecord", name, "Published"));
@@ -142,6 +146,12 @@ class DeclaredClustersTest {
     for (String name : names) {
       member.awaitAnswer("www." + name + ".example", "A", "192.0.2.1");
     }
+
+    operator.applyIn(
+        null, manifest("ClusterBind9Provider", "pruned", "namespace: clusters, clusterRef: demo"));
+    operator.apply(
+        manifest("DNSZone", "within", "zoneName: www.pruned0.example, clusterProviderRef: pruned"));
+    operator.awaitReason("DNSZone", "within", "ZoneTaken");
   }
 
   @Test
@@ -492,6 +502,41 @@ class DeclaredClustersTest {
                     .asInt()
                 == 5);
     operator.delete("Bind9Cluster", "first");
+  }
+
+  @Test
+  void it_does_not_delete_that_one_though_somebody_has_made_it_anew(@TempDir Path folder)
+      throws IOException {
+    Path config = Files.writeString(folder.resolve("kubeconfig"), api.kubeconfig(api.token()));
+    String release = "upgraded";
+    operator.namespace(release);
+    Consumer<String> upgrade =
+        cluster ->
+            new Helm(Repository.root().resolve("deploy/operator"))
+                .upgrade()
+                .install()
+                .skipCrds()
+                .withName(release)
+                .withNamespace(release)
+                .withKubeConfig(config)
+                .set("image.repository", "zonekeeper")
+                .set("watchNamespaces[0]", release)
+                .set("cluster.name", cluster)
+                .call();
+    upgrade.accept("first");
+    operator.deleteIn(release, "Bind9Cluster", "first");
+    operator.applyIn(release, manifest("Bind9Cluster", "first", ""));
+
+    assertThatThrownBy(() -> upgrade.accept("")).hasMessageContaining("Helm would delete");
+
+    operator.applyIn(
+        release,
+        manifest("Bind9Cluster", "first", "")
+            .replace(
+                "{name: first}", "{name: first, annotations: {helm.sh/resource-policy: keep}}"));
+    upgrade.accept("");
+    assertThat(operator.getIn(release, "Bind9Cluster", "first").has("metadata")).isTrue();
+    operator.deleteIn(release, "Bind9Cluster", "first");
   }
 
   @Test

@@ -342,6 +342,30 @@ class DeclaredKeysTest {
   }
 
   @Test
+  void a_running_operator_notices_one_also_if_it_names_an_earlier_zone_of_a_name() {
+    String zone = manifest("DNSZone", "twice", "zoneName: twice.example, clusterRef: demo");
+    operator.apply(zone);
+    operator.awaitReason("DNSZone", "twice", "Served");
+    var list = operator.client().configMaps().inNamespace("keys").withName("demo-added");
+    Map<String, String> older = list.get().getData();
+    operator.delete("DNSZone", "twice");
+    operator.awaitGone("DNSZone", "twice");
+    operator.apply(zone);
+    UpdateKey key = key("twice", "grants: [{zoneRef: twice}]");
+    await().atMost(SOON).until(() -> add(key, "twice.example", "kept", "TXT").contains(DONE));
+
+    var _ = list.edit(now -> now.edit().withData(older).build());
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> list.get().getData().toString().contains("twice.keys"));
+    UpdateKey next = key("twice-more", "grants: [{zoneRef: twice}]");
+    await().atMost(SOON).until(() -> add(next, "twice.example", "next", "TXT").contains(DONE));
+    await().atMost(SOON).until(() -> add(key, "twice.example", "again", "TXT").contains(DONE));
+    assertThat(Answers.at(member.address(), "kept.twice.example", "TXT")).isNotEmpty();
+  }
+
+  @Test
   void a_tenant_keeps_its_zone_when_the_cluster_gets_one_above_it() throws Exception {
     operator.applyIn(
         null, manifest("ClusterBind9Provider", "open", "namespace: keys, clusterRef: demo"));
@@ -350,7 +374,7 @@ class DeclaredKeysTest {
     operator.awaitReason("DNSZone", "shop", "Served");
     operator.stop(); // else it would know of it half a minute later
     try (Api asCommand = Api.of(operator.client().getConfiguration(), SOON)) {
-      new ClusterWishes(asCommand, "keys", "demo", List::of, List::of)
+      new ClusterWishes(asCommand, "keys", "demo", List::of, List::of, () -> {})
           .ownZone(
               new ClusterWishes.Wanted(Name.fromString("corp.example."), "by-hand", List.of()));
     } finally {
@@ -379,7 +403,7 @@ class DeclaredKeysTest {
     TsigKey left = TsigKey.generate("me.former", new SecureRandom());
     operator.stop();
     try (Api asBefore = Api.of(operator.client().getConfiguration(), SOON)) {
-      var wishes = new ClusterWishes(asBefore, "keys", "demo", List::of, List::of);
+      var wishes = new ClusterWishes(asBefore, "keys", "demo", List::of, List::of, () -> {});
       wishes.zone(new ClusterWishes.Wanted(ClusterFile.domain(zone), id, List.of()));
       wishes.clientKey(
           left, List.of(new ClusterFile.Grant(ClusterFile.domain(zone), "zonesub ANY")), false);

@@ -109,6 +109,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
     Optional<Lease> inForce = lease.map(read -> age.inForce(read, System.nanoTime()));
     Optional<Obstacle> obstacle = upkeep.keep(cluster, plan, lease);
     tellOfAddress(new Place(namespace, name));
+    clusters.look(new Place(namespace, name));
     Bind9ClusterStatus next =
         new ClusterView(
                 plan,

@@ -12,10 +12,12 @@ import dev.zonekeeper.operator.cluster.ClusterWishes.Owner;
 import dev.zonekeeper.operator.cluster.ClusterWishes.Wanted;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec;
+import dev.zonekeeper.operator.resource.Bind9Instance;
 import dev.zonekeeper.operator.resource.ClusterBind9Provider;
 import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.DnsZoneSpec;
 import dev.zonekeeper.operator.resource.DnsZoneStatus;
+import dev.zonekeeper.operator.resource.UpdateKey;
 import dev.zonekeeper.operator.server.NameServer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -217,14 +219,16 @@ final class Clusters {
         throw new NotReady("DuplicateZone", "another resource has it, or had it just now", SOON);
       }
       case NOBODY -> {
-        if (!Tenancy.isGivenAlone(zone, name, resources)
-            && isAllSeen
-            && cluster.idsAbove(name).stream().anyMatch(above -> !isLetIn(above, place))) {
-          throw new NotReady(
-              "ZoneTaken", "it lies within the zone of a resource that is gone", SOON);
+        NameServer server = NameServer.service(updates(place), Optional.empty());
+        if (!Tenancy.isGivenAlone(zone, name, resources)) {
+          if (isAllSeen
+              && cluster.idsAbove(name).stream().anyMatch(above -> !isLetIn(above, place))) {
+            throw new NotReady(
+                "ZoneTaken", "it lies within the zone of a resource that is gone", SOON);
+          }
+          LeftOver.checkNoneAbove(name, cluster.zones(), server);
         }
-        if (leftOver.stays(
-            zone, name, NameServer.service(updates(place), Optional.empty()), isGiven)) {
+        if (leftOver.stays(zone, name, server, isGiven)) {
           cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
           owner = Owner.CLUSTER;
           wasKept = true;
@@ -269,11 +273,20 @@ final class Clusters {
    */
   private void inherit(DnsZone zone, Name name, ClusterWishes cluster)
       throws NotReady, IOException, ConfigException {
-    Optional<String> left = cluster.idOf(name);
-    if (!isAllSeen || left.filter(this::isLeftBehind).isEmpty()) {
+    Optional<String> left = cluster.idOf(name).filter(this::isLeftBehind);
+    if (left.isEmpty()) {
       return;
     }
-    if (!Tenancy.isGivenAlone(zone, name, resources)) {
+    boolean isItsAlone = Tenancy.isGivenAlone(zone, name, resources);
+    if (isItsAlone && annotation(zone).isEmpty() && placeWas(zone).isPresent()) {
+      LOG.info("{} was there for its resource: the list, or the resource, is from a backup", name);
+      cluster.ownZoneInstead(name, left.get());
+      return;
+    }
+    if (!isAllSeen) {
+      return;
+    }
+    if (!isItsAlone) {
       throw new NotReady(
           "LeftBehind",
           "the zone of a resource that is gone is served under this name; the provider can give it to this namespace alone (tenants: zones)");
@@ -471,7 +484,36 @@ final class Clusters {
         place,
         at ->
             new ClusterWishes(
-                api, at.namespace, at.name, () -> zonesOfFile(at), () -> declaredAt(at)));
+                api,
+                at.namespace,
+                at.name,
+                () -> zonesOfFile(at),
+                () -> declaredAt(at),
+                () -> ringAllAt(at)));
+  }
+
+  /** Has the list of a cluster that resources use looked at: no watch tells of its changes. */
+  void look(Place place) {
+    try {
+      if (wishes.containsKey(place)) {
+        wishes(place).look();
+      }
+    } catch (NotReady | IOException | ConfigException unknown) {
+      LOG.debug("the list of {} cannot be read", place, unknown);
+    }
+  }
+
+  private void ringAllAt(Place place) {
+    resources
+        .all(DnsZone.class)
+        .filter(zone -> placeWas(zone).equals(Optional.of(place)))
+        .forEach(resources::ring);
+    resources
+        .all(UpdateKey.class)
+        .filter(key -> key.getStatus() != null && place.path().equals(key.getStatus().cluster()))
+        .forEach(resources::ring);
+    resources.all(Bind9Instance.class).forEach(resources::ring);
+    resources.all(ClusterBind9Provider.class).forEach(resources::ring);
   }
 
   /** The zones that were made there for resources. */

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.xbill.DNS.Name;
 
@@ -17,6 +19,7 @@ import org.xbill.DNS.Name;
  */
 final class LeftOver {
   private static final Duration SOON = Duration.ofSeconds(1);
+  private static final Duration LATER = Duration.ofSeconds(5);
   private static final Duration GOES_WITHIN = Duration.ofSeconds(15);
 
   private final Events events;
@@ -39,16 +42,12 @@ final class LeftOver {
       throws NotReady, ServerFailure {
     Instant now = clock.instant();
     String uid = zone.getMetadata().getUid();
-    try {
-      var _ = server.soa(name);
-    } catch (ServerFailure failure) {
-      servedSince.remove(uid);
-      if (failure.reason() == Reason.NOT_SERVED) {
-        return false;
-      }
-      throw failure;
+    Instant since = Objects.requireNonNullElse(servedSince.remove(uid), now);
+    if (!isServed(name, server)) {
+      return false;
     }
-    if (servedSince.computeIfAbsent(uid, _ -> now).plus(GOES_WITHIN).isAfter(now)) {
+    servedSince.put(uid, since);
+    if (since.plus(GOES_WITHIN).isAfter(now)) {
       throw new NotReady(
           "ZoneNotServed", "the zone that had this name before is still served", SOON);
     }
@@ -64,5 +63,39 @@ final class LeftOver {
         "ZoneKept",
         "the cluster has kept the zone that had this name before; it is taken as it is, and stays when this resource is deleted");
     return true;
+  }
+
+  /**
+   * A zone right below one would take names out of it.
+   *
+   * @param asked the zones that are asked for
+   * @throws NotReady there is one
+   */
+  static void checkNoneAbove(Name name, Set<Name> asked, NameServer server)
+      throws NotReady, ServerFailure {
+    for (int labels = 1; labels < name.labels(); labels++) {
+      Name above = new Name(name, labels);
+      if (asked.contains(above)) {
+        return;
+      }
+      if (isServed(above, server)) {
+        throw new NotReady(
+            "ZoneTaken",
+            "it lies within %s, which the cluster has kept".formatted(above.toString(true)),
+            LATER);
+      }
+    }
+  }
+
+  private static boolean isServed(Name name, NameServer server) throws ServerFailure {
+    try {
+      var _ = server.soa(name);
+      return true;
+    } catch (ServerFailure failure) {
+      if (failure.reason() == Reason.NOT_SERVED) {
+        return false;
+      }
+      throw failure;
+    }
   }
 }

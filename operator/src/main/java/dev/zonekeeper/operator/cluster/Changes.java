@@ -81,13 +81,16 @@ public record Changes(
       return Optional.empty();
     }
     return when(
-        required > now.inSync().size(),
-        "minInSync: %d are in sync, and with %d writes would stop; it is done when more are. What is to bring them back must be a change of its own"
-            .formatted(now.inSync().size(), plan.minInSync()))
-        .or(() -> when(
-            required >= primaries.getSpec().getReplicas() && !plan.mayStopWrites() && arePodsReplaced(),
-            "minInSync: pods are being replaced, and with %d writes would stop for each; it is done when all pods are of one kind"
-                .formatted(plan.minInSync())));
+            required > now.inSync().size(),
+            "minInSync: %d are in sync, and with %d writes would stop; it is done when more are. What is to bring them back must be a change of its own"
+                .formatted(now.inSync().size(), plan.minInSync()))
+        .or(() ->
+            when(
+                required >= primaries.getSpec().getReplicas()
+                    && !plan.mayStopWrites()
+                    && arePodsReplaced(),
+                "minInSync: pods are being replaced, and with %d writes would stop for each; it is done when all pods are of one kind"
+                    .formatted(plan.minInSync())));
   }
 
   private Optional<String> times() {

@@ -54,6 +54,7 @@ public final class ClusterWishes {
   private final AddedObjects objects;
   private final Supplier<List<Name>> zonesOfFile;
   private final Supplier<List<Wanted>> declared;
+  private final Runnable changedByOthers;
   private final SecureRandom random = new SecureRandom();
   private final Deque<Request> waiting = new ConcurrentLinkedDeque<>();
   private final ReentrantLock turn = new ReentrantLock();
@@ -96,13 +97,17 @@ public final class ClusterWishes {
    * @param zonesOfFile the zones that the cluster file has by itself
    * @param declared all zones of the cluster that resources ask for: those that are to be there
    *     again if the list was deleted
+   * @param changedByOthers is told when the list is found to be another than it was left, as after
+   *     a command or from a backup; must not block
    */
   public ClusterWishes(
       Api api,
       String namespace,
       String cluster,
       Supplier<List<Name>> zonesOfFile,
-      Supplier<List<Wanted>> declared) {
+      Supplier<List<Wanted>> declared,
+      Runnable changedByOthers) {
+    this.changedByOthers = changedByOthers;
     this.objects = new AddedObjects(api, namespace, cluster, this::remembered);
     this.zonesOfFile = zonesOfFile;
     this.declared = declared;
@@ -160,6 +165,13 @@ public final class ClusterWishes {
         .toList();
   }
 
+  /** All that are asked for, by anybody. */
+  public Set<Name> zones() throws IOException, ConfigException {
+    return Stream.concat(
+            zonesOfFile.get().stream(), now().zones().stream().map(ClusterFile.Zone::name))
+        .collect(Collectors.toSet());
+  }
+
   /** The zones that are the cluster's own: of its values, or added by command. */
   public List<Name> ownZones() throws IOException, ConfigException {
     return Stream.concat(
@@ -177,7 +189,7 @@ public final class ClusterWishes {
       turn.lock(); // else a change that is made meanwhile would be forgotten
       try {
         if (isStale()) {
-          keep(objects.read());
+          Additions _ = found(objects.read());
         }
       } finally {
         turn.unlock();
@@ -188,6 +200,21 @@ public final class ClusterWishes {
 
   private boolean isStale() {
     return known == null || System.nanoTime() - readAt > FRESH.toNanos();
+  }
+
+  /** Finds out whether somebody else has changed the list, unless that is known of a moment ago. */
+  public void look() throws IOException, ConfigException {
+    Additions _ = now();
+  }
+
+  /** Who is told finds what was read: it is known before. */
+  private Additions found(Additions now) {
+    Additions before = known;
+    keep(now);
+    if (before != null && !before.equals(now)) {
+      changedByOthers.run();
+    }
+    return now;
   }
 
   private void keep(Additions now) {
@@ -230,7 +257,7 @@ public final class ClusterWishes {
     try {
       keep(
           objects.edit(now -> {
-            Additions next = now;
+            Additions next = found(now);
             for (Request one : all) {
               next = one.edit.apply(next);
             }
@@ -267,7 +294,7 @@ public final class ClusterWishes {
   }
 
   private Optional<TsigKey> readKey() throws IOException, ConfigException {
-    keep(objects.read());
+    Additions _ = found(objects.read());
     Optional<Path> file = named(known, OPERATOR).flatMap(Additions.Key::file);
     Optional<TsigKey> there = file.isPresent() ? objects.key(file.get()) : Optional.empty();
     if (there.isEmpty() && objects.fileOf(OPERATOR).isPresent()) {
@@ -282,7 +309,7 @@ public final class ClusterWishes {
     keep(
         objects.edit(now -> {
           Additions next =
-              withKey(now, new Additions.Key(OPERATOR, Optional.of(file), List.of(), false));
+              withKey(found(now), new Additions.Key(OPERATOR, Optional.of(file), List.of(), false));
           for (Wanted zone : declared.get()) {
             next =
                 next.zones().stream().anyMatch(named(zone.zone))
@@ -333,6 +360,19 @@ public final class ClusterWishes {
   /** Asks for whichever zone of that name the cluster has: it is its own from then on. */
   public void ownZone(Wanted wanted) throws IOException, ConfigException {
     zone(wanted, true);
+  }
+
+  /** The same in the place of one with that id: it is not known which of the two is served. */
+  public void ownZoneInstead(Name zone, String id) throws IOException, ConfigException {
+    request(now ->
+        new Additions(
+            now.zones().stream()
+                .map(one ->
+                    one.name().equals(zone) && one.id().equals(Optional.of(id))
+                        ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), List.of())
+                        : one)
+                .toList(),
+            now.keys()));
   }
 
   /**
