@@ -375,6 +375,23 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void nor_does_what_somebody_deletes_meanwhile() {
+    threePrimaries("bereft", "");
+    leaseOf(3, 2);
+    declare("pods: {heapMiB: 100}");
+    awaitMessage("pods are replaced when all primaries are ready and in sync");
+
+    for (String[] it :
+        List.of(
+            new String[] {"v1", "Service", "bereft-rw"},
+            new String[] {"policy/v1", "PodDisruptionBudget", "bereft-primary"},
+            new String[] {"rbac.authorization.k8s.io/v1", "RoleBinding", "bereft"})) {
+      operator.deleteIn(NAMESPACE, it[0], it[1], it[2]);
+      await().atMost(SOON).until(() -> operator.getIn(NAMESPACE, it[0], it[1], it[2]).has("kind"));
+    }
+  }
+
+  @Test
   void a_change_that_may_mend_a_pod_is_made_also_if_no_operator_ran_when_it_was_asked_for() {
     threePrimaries("patient", "");
     podIs("patient-primary-1", "False");

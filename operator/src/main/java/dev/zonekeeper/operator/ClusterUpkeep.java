@@ -168,20 +168,17 @@ final class ClusterUpkeep {
     ClusterObjects objects = ClusterObjects.of(plan, files, pods);
     OwnerReference owner = owner(cluster);
     objects.owned().forEach(one -> one.getMetadata().setOwnerReferences(List.of(owner)));
-    if (refusal.isPresent()) {
-      if (primaries != null) {
-        // Members go on as they are, and clients must find them.
-        objects.owned().stream().filter(Service.class::isInstance).forEach(this::make);
-        meanwhile(plan, file, pods, false);
-      }
-      return refused(refusal.get());
+    Optional<Obstacle> obstacle = refusal.flatMap(ClusterUpkeep::refused);
+    if (obstacle.isEmpty() && isNew) {
+      obstacle = rehearse(cluster, plan, primaries, lease, objects);
     }
-    if (isNew) {
-      Optional<Obstacle> obstacle = rehearse(cluster, plan, primaries, lease, objects);
-      if (obstacle.isPresent()) {
-        meanwhile(plan, file, pods, obstacle.get().isWaiting());
-        return obstacle;
+    if (obstacle.isPresent()) {
+      if (primaries != null && isOf(plan, primaries)) {
+        boolean isWaiting = obstacle.get().isWaiting();
+        (isWaiting ? objects.besideMembers() : objects.forWrites()).forEach(this::make);
+        meanwhile(plan, file, pods, isWaiting);
       }
+      return obstacle;
     }
     if (isFirst) {
       make(objects.clusterKey());
@@ -353,8 +350,7 @@ final class ClusterUpkeep {
       throws IOException {
     for (HasMetadata object : objects.all()) {
       HasMetadata there = client.resource(object).get();
-      Map<String, String> labels = there == null ? null : there.getMetadata().getLabels();
-      if (there != null && (labels == null || !plan.name().equals(labels.get(CLUSTER)))) {
+      if (there != null && !isOf(plan, there)) {
         return refused(
             "metadata.name: there is a %s %s that is no cluster's; take another name"
                 .formatted(object.getKind(), object.getMetadata().getName()));
@@ -371,6 +367,11 @@ final class ClusterUpkeep {
       isAnother |= primaries != null && isPrimaries(next, plan) && hasOtherPods(next, primaries);
     }
     return isAnother ? beforePodsAreReplaced(cluster, plan, primaries, lease) : Optional.empty();
+  }
+
+  private static boolean isOf(ClusterPlan plan, HasMetadata object) {
+    Map<String, String> labels = object.getMetadata().getLabels();
+    return labels != null && plan.name().equals(labels.get(CLUSTER));
   }
 
   /** Whether one that no resource has yet, as of a release of the chart, would lose an address. */

@@ -1,5 +1,6 @@
 package dev.zonekeeper.cluster.config;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +86,7 @@ public record AnswerOptions(Map<String, String> values) {
       } else if (!isOne(value)) {
         refused.put(
             name,
-            "expected one value of named.conf in one line, without the semicolon at its end, found \"%s\""
+            "expected one value of named.conf in one line, without an include and the semicolon at its end, found \"%s\""
                 .formatted(value));
       }
     });
@@ -96,6 +97,9 @@ public record AnswerOptions(Map<String, String> values) {
     String plain = STRING.matcher(value).replaceAll("x");
     if (plain.contains("-table-size")) {
       return false; // named takes the memory for it at once
+    }
+    if (plain.toLowerCase(Locale.ROOT).contains("include")) {
+      return false; // named reads any file, and quotes it in its complaint
     }
     if (plain.isBlank() || !PLAIN.matcher(plain).matches() || COMMENT.matcher(plain).find()) {
       return false;

@@ -3,6 +3,8 @@ package dev.zonekeeper.operator.cluster;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,22 @@ public record ClusterObjects(
   /** The StatefulSet of the primary set alone. */
   public static HasMetadata primaries(ClusterPlan plan) {
     return Members.of(plan, Kind.PRIMARY);
+  }
+
+  /** What members that run need to take writes: their account, and the Services. */
+  public List<HasMetadata> forWrites() {
+    return Stream.concat(
+            kept.stream().filter(one -> !(one instanceof ConfigMap)),
+            owned.stream().filter(Service.class::isInstance))
+        .toList();
+  }
+
+  /** The same with what protects them: all that says nothing of the members themselves. */
+  public List<HasMetadata> besideMembers() {
+    return all().stream()
+        .filter(
+            one -> made.contains(one) || !(one instanceof ConfigMap || one instanceof StatefulSet))
+        .toList();
   }
 
   /** All that there shall be, but for the cluster key. */

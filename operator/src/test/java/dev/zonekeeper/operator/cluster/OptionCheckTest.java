@@ -7,6 +7,8 @@ import dev.zonekeeper.agent.named.Checkconf;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OptionCheckTest {
   private static Optional<String> refusal(String name, String value) throws Exception {
@@ -29,6 +31,13 @@ class OptionCheckTest {
                 .startsWith("options.rate-limit: named refuses it: ")
                 .contains("'many'")
                 .doesNotContain("/dev/stdin"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{ include \"/etc/passwd\"; }", "{INCLUDE\"/etc/passwd\";}"})
+  void noValueMakesNamedReadAFile(String value) throws Exception {
+    assertThat(refusal("rate-limit", value))
+        .hasValueSatisfying(why -> assertThat(why).contains("expected one value"));
   }
 
   @Test
