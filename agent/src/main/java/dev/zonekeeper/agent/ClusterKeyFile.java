@@ -7,6 +7,7 @@ import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -57,6 +58,10 @@ final class ClusterKeyFile implements ConfigWatch.Loader<ClusterKeys> {
       }
     }
     mistakes.forEach(why -> LOG.warn("{}: a key is left out: {}", file, why));
+    // Members that run have refused one that is too long: nobody begins to sign with it.
+    if (had.isEmpty() || !had.getFirst().equals(good.getFirst())) {
+      good.sort(Comparator.comparing(key -> ClusterKeys.excess(key) > 0));
+    }
     had = good;
     return new ClusterKeys(good);
   }

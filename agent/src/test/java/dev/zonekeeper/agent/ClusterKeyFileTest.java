@@ -59,8 +59,16 @@ class ClusterKeyFileTest {
     String old = called("k".repeat(63));
 
     assertThat(keys.load(file(old)).all()).hasSize(1);
-    assertThat(keys.load(file(old + GOOD.statement())).all()).hasSize(2);
+    assertThat(keys.load(file(old + GOOD.statement())).all()).hasSize(2).endsWith(GOOD);
     assertThat(told).singleElement().asString().contains("too long");
+  }
+
+  @Test
+  void whoStartsWithItAndAnotherSignsAsThoseWhoHaveRefusedIt() throws IOException {
+    Path file = file(called("k".repeat(63)) + GOOD.statement());
+
+    assertThat(keys.load(file).first()).isEqualTo(GOOD);
+    assertThat(keys.load(file).first()).isEqualTo(GOOD);
   }
 
   @Test

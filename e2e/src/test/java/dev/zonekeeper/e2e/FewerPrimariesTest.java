@@ -406,6 +406,32 @@ class FewerPrimariesTest {
   }
 
   @Test
+  void but_no_other_field_lets_the_pods_of_another_operator_in() {
+    threePrimaries("unasked", "");
+    podIs("unasked-primary-1", "False");
+    leaseOf(3, 2);
+    operator.stop();
+    var _ =
+        operator
+            .client()
+            .apps()
+            .statefulSets()
+            .inNamespace(NAMESPACE)
+            .withName("unasked-primary")
+            .patch(
+                PatchContext.of(PatchType.JSON),
+                """
+                [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "earlier"}]
+                """);
+    podsUpToDate(3);
+    declare("secondary: {replicas: 1}");
+
+    operator.start();
+
+    awaitMessage("pods are replaced when all primaries are ready and in sync");
+  }
+
+  @Test
   void a_lease_that_nobody_renews_promises_no_writes() {
     threePrimaries("forsaken", "");
 

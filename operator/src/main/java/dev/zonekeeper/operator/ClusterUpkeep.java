@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +50,8 @@ final class ClusterUpkeep {
   private static final String FIELD_MANAGER = "zonekeeper-operator";
   private static final String WAITING = "Waiting";
 
-  /** On the primaries' set: the generation of the resource that it was last made of. */
-  private static final String GENERATION = "zonekeeper.dev/generation";
+  /** On the primaries' set: {@link ClusterPlan#digestOfPrimaries} when it was last applied. */
+  private static final String MADE_OF = "zonekeeper.dev/made-of";
 
   /** After that objects are put right again though nobody has changed the resource. */
   private static final Duration REPEAT = Duration.ofMinutes(1);
@@ -175,7 +176,7 @@ final class ClusterUpkeep {
     if (obstacle.isPresent()) {
       if (primaries != null && isOf(plan, primaries)) {
         boolean isWaiting = obstacle.get().isWaiting();
-        (isWaiting ? objects.besideMembers() : objects.forWrites()).forEach(this::make);
+        makeMissing(plan, isWaiting ? objects.besideMembers() : objects.forWrites());
         meanwhile(plan, file, pods, isWaiting);
       }
       return obstacle;
@@ -192,10 +193,7 @@ final class ClusterUpkeep {
       if (!isPrimaries(object, plan)) {
         HasMetadata _ = apply(object, false);
       } else if (leaving.isEmpty()) {
-        object
-            .getMetadata()
-            .getAnnotations()
-            .put(GENERATION, "" + cluster.getMetadata().getGeneration());
+        object.getMetadata().getAnnotations().put(MADE_OF, plan.digestOfPrimaries());
         roll(plan, (StatefulSet) object, primaries, lease);
       }
     }
@@ -399,7 +397,7 @@ final class ClusterUpkeep {
     }
     int all = Math.min(primaries.getSpec().getReplicas(), plan.replicas(Kind.PRIMARY));
     int inSync = lease.get().inSync().size();
-    if (isToBeMended(cluster, plan, primaries, lease.get())) {
+    if (isToBeMended(plan, primaries, lease.get())) {
       return Optional.empty();
     }
     if (ClusterView.ready(primaries) < all || inSync < all) {
@@ -432,8 +430,7 @@ final class ClusterUpkeep {
    * that cost the last copy, or writes though nobody has asked for the change, as after an upgrade
    * of this operator.
    */
-  private boolean isToBeMended(
-      Bind9Cluster cluster, ClusterPlan plan, StatefulSet primaries, Lease lease) {
+  private boolean isToBeMended(ClusterPlan plan, StatefulSet primaries, Lease lease) {
     Set<String> stuck =
         pods(plan)
             .filter(pod -> pod.getMetadata().getName().startsWith(plan.name(Kind.PRIMARY) + "-"))
@@ -442,10 +439,8 @@ final class ClusterUpkeep {
             .collect(Collectors.toSet());
     int inSync = lease.inSync().size();
     boolean isDataSafe = inSync > 1 || !primaries.getSpec().getVolumeClaimTemplates().isEmpty();
-    String madeOf = primaries.getMetadata().getAnnotations().getOrDefault(GENERATION, "");
-    boolean isAskedFor =
-        madeOf.matches("[0-9]{1,18}")
-            && Long.parseLong(madeOf) < cluster.getMetadata().getGeneration();
+    String madeOf = primaries.getMetadata().getAnnotations().get(MADE_OF);
+    boolean isAskedFor = madeOf != null && !madeOf.equals(plan.digestOfPrimaries());
     boolean isFirst =
         stuck.contains(plan.name(Kind.PRIMARY) + "-" + (primaries.getSpec().getReplicas() - 1));
     return !stuck.isEmpty() && isDataSafe && (isAskedFor || isFirst || inSync != plan.minInSync());
@@ -459,6 +454,20 @@ final class ClusterUpkeep {
         .withUid(cluster.getMetadata().getUid())
         .withController(true)
         .build();
+  }
+
+  /** None if one is somebody else's: a binding would give members another's role. */
+  private void makeMissing(ClusterPlan plan, List<HasMetadata> objects) {
+    List<HasMetadata> missing = new ArrayList<>();
+    for (HasMetadata object : objects) {
+      HasMetadata there = client.resource(object).get();
+      if (there == null) {
+        missing.add(object);
+      } else if (!isOf(plan, there)) {
+        return;
+      }
+    }
+    missing.forEach(this::make);
   }
 
   private void make(HasMetadata object) {

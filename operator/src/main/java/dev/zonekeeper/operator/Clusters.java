@@ -280,7 +280,7 @@ final class Clusters {
     boolean isItsAlone = Tenancy.isGivenAlone(zone, name, resources);
     if (isItsAlone && annotation(zone).isEmpty() && placeWas(zone).isPresent()) {
       LOG.info("{} was there for its resource: the list, or the resource, is from a backup", name);
-      cluster.ownZoneInstead(name, left.get());
+      cluster.ownZoneInstead(new Wanted(name, left.get(), notify(zone.getSpec())));
       return;
     }
     if (!isAllSeen) {

@@ -1,5 +1,9 @@
 package dev.zonekeeper.operator.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.zonekeeper.cluster.config.Sha256;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.ClientService;
 import dev.zonekeeper.operator.resource.Bind9ClusterSpec.Image;
@@ -16,6 +20,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +41,8 @@ public record ClusterPlan(
     String ownImage,
     String ownNamespace,
     boolean hasSpare) {
+  private static final ObjectMapper WITHOUT_NULLS =
+      new ObjectMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
   /** As many members as the resource says. */
   public ClusterPlan(
@@ -98,6 +105,23 @@ public record ClusterPlan(
   /** The same with one more primary. */
   public ClusterPlan withSpare() {
     return new ClusterPlan(namespace, name, spec, ownImage, ownNamespace, true);
+  }
+
+  /**
+   * A digest of what the resource says of the primaries' pods. Neither another operator nor a field
+   * that a later one knows changes it.
+   */
+  public String digestOfPrimaries() {
+    JsonNode said =
+        WITHOUT_NULLS.valueToTree(
+            Arrays.asList(
+                spec.image(),
+                spec.timing(),
+                spec.pods(),
+                primary().resources(),
+                primary().onePerNode(),
+                primary().placement()));
+    return Sha256.of(said.toString());
   }
 
   boolean mayStopWrites() {

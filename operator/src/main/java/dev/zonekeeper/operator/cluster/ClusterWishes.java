@@ -363,13 +363,14 @@ public final class ClusterWishes {
   }
 
   /** The same in the place of one with that id: it is not known which of the two is served. */
-  public void ownZoneInstead(Name zone, String id) throws IOException, ConfigException {
+  public void ownZoneInstead(Wanted wanted) throws IOException, ConfigException {
+    Name zone = wanted.zone;
     request(now ->
         new Additions(
             now.zones().stream()
                 .map(one ->
-                    one.name().equals(zone) && one.id().equals(Optional.of(id))
-                        ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), List.of())
+                    one.name().equals(zone) && one.id().equals(Optional.of(wanted.id))
+                        ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), wanted.told)
                         : one)
                 .toList(),
             now.keys()));
