@@ -384,11 +384,25 @@ class FewerPrimariesTest {
     for (String[] it :
         List.of(
             new String[] {"v1", "Service", "bereft-rw"},
+            new String[] {"v1", "ConfigMap", "bereft"},
             new String[] {"policy/v1", "PodDisruptionBudget", "bereft-primary"},
             new String[] {"rbac.authorization.k8s.io/v1", "RoleBinding", "bereft"})) {
       operator.deleteIn(NAMESPACE, it[0], it[1], it[2]);
       await().atMost(SOON).until(() -> operator.getIn(NAMESPACE, it[0], it[1], it[2]).has("kind"));
     }
+  }
+
+  @Test
+  void a_service_comes_back_also_beside_a_change_that_the_api_server_refuses() {
+    threePrimaries("denied", "");
+    declare("secondary: {service: {type: NodePort, nodePort: 1}}");
+    awaitMessage("valid range");
+
+    operator.deleteIn(NAMESPACE, "v1", "Service", "denied-rw");
+
+    await()
+        .atMost(SOON)
+        .until(() -> operator.getIn(NAMESPACE, "v1", "Service", "denied-rw").has("kind"));
   }
 
   @Test

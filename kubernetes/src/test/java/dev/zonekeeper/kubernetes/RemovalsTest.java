@@ -13,6 +13,11 @@ class RemovalsTest {
   private static final Name ZONE = Name.fromConstantString("example.org.");
   private static final Additions FIRST = withId(Optional.of("1"));
   private static final Additions SECOND = withId(Optional.of("2"));
+  private static final Additions OTHER =
+      new Additions(
+          List.of(
+              new ClusterFile.Zone(Name.fromConstantString("other."), Optional.empty(), List.of())),
+          List.of());
 
   private final Removals removals = new Removals();
 
@@ -64,7 +69,28 @@ class RemovalsTest {
   void the_note_goes_when_the_same_zone_is_asked_for_again() {
     String notes = Removals.after("", FIRST, Additions.NONE);
 
-    assertThat(Removals.after(notes, Additions.NONE, FIRST)).isEmpty();
+    assertThat(Removals.after(notes, Additions.NONE, FIRST)).isEqualTo("#2");
+  }
+
+  @Test
+  void nor_does_it_count_when_it_comes_back_with_a_backup_whatever_is_changed_in_that() {
+    String backup = Removals.after("", FIRST, Additions.NONE);
+    see(FIRST, Removals.after(backup, Additions.NONE, FIRST));
+
+    see(OTHER, Removals.after(Removals.after(backup, Additions.NONE, OTHER), OTHER, OTHER));
+
+    assertThat(removals.unmeant()).containsExactly(ZONE);
+  }
+
+  @Test
+  void a_note_of_an_earlier_version_counts() {
+    String notes = Removals.after("", Additions.NONE, FIRST);
+    see(FIRST, notes);
+    String note = Removals.after("", FIRST, Additions.NONE).lines().toList().getLast();
+
+    see(Additions.NONE, note + "\n" + notes);
+
+    assertThat(removals.unmeant()).isEmpty();
   }
 
   private void see(Additions list, String notes) {

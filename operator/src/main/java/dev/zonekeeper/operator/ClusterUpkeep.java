@@ -117,11 +117,16 @@ final class ClusterUpkeep {
     } catch (IllegalArgumentException damaged) {
       return refused(damaged.getMessage());
     } catch (KubernetesClientException no) {
-      if (no.getCode() < 400 || no.getCode() >= 500) {
-        throw no;
-      }
-      return refused(String.valueOf(no.getMessage()));
+      return refused(no);
     }
+  }
+
+  /** Throws what says nothing of the change itself. */
+  private static Optional<Obstacle> refused(KubernetesClientException no) {
+    if (no.getCode() < 400 || no.getCode() >= 500) {
+      throw no;
+    }
+    return refused(String.valueOf(no.getMessage()));
   }
 
   private static Optional<Obstacle> refused(String why) {
@@ -171,7 +176,11 @@ final class ClusterUpkeep {
     objects.owned().forEach(one -> one.getMetadata().setOwnerReferences(List.of(owner)));
     Optional<Obstacle> obstacle = refusal.flatMap(ClusterUpkeep::refused);
     if (obstacle.isEmpty() && isNew) {
-      obstacle = rehearse(cluster, plan, primaries, lease, objects);
+      try {
+        obstacle = rehearse(cluster, plan, primaries, lease, objects);
+      } catch (KubernetesClientException no) {
+        obstacle = refused(no);
+      }
     }
     if (obstacle.isPresent()) {
       if (primaries != null && isOf(plan, primaries)) {

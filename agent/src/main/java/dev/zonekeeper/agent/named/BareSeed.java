@@ -19,13 +19,19 @@ final class BareSeed {
   private static final Pattern RECORD =
       Pattern.compile("(@|\\w[\\w.-]*) (\\d+ )?(IN )?(SOA|NS|A|AAAA) [\\w.: -]+");
 
+  /** {@link SoaHead} would take a name that is called so for the record. */
+  private static final Pattern SOA = Pattern.compile("(?i)(?<!\\S)SOA(?!\\S)");
+
   private BareSeed() {}
 
   static boolean is(Name zone, Path seed) throws IOException {
-    return Files.size(seed) <= MOST_OCTETS
-        && !zone.toString().contains("*") // each such label takes named 30 µs, for each line
-        && Files.readString(seed, StandardCharsets.ISO_8859_1)
-            .lines()
+    // Each label with a star takes named 30 µs, for each line.
+    if (Files.size(seed) > MOST_OCTETS || zone.toString().contains("*")) {
+      return false;
+    }
+    String text = Files.readString(seed, StandardCharsets.ISO_8859_1);
+    return SOA.matcher(text).results().count() == 1
+        && text.lines()
             .allMatch(line -> NO_RECORD.matcher(line).matches() || isRecordOf(zone, line));
   }
 

@@ -81,12 +81,9 @@ public record ClusterObjects(
         .toList();
   }
 
-  /** The same with what protects them: all that says nothing of the members themselves. */
+  /** All but the members themselves: one that is waited for may need any of it to get ready. */
   public List<HasMetadata> besideMembers() {
-    return all().stream()
-        .filter(
-            one -> made.contains(one) || !(one instanceof ConfigMap || one instanceof StatefulSet))
-        .toList();
+    return all().stream().filter(one -> !(one instanceof StatefulSet)).toList();
   }
 
   /** All that there shall be, but for the cluster key. */
