@@ -316,12 +316,23 @@ class DeclaredKeysTest {
     }
   }
 
-  /** As with a snapshot of etcd. */
+  /** As with a snapshot of etcd. It even says that a zone of this name and id was removed. */
   @Test
   void an_older_list_of_what_was_added_empties_no_zone() {
+    String zone =
+        manifest("DNSZone", "later", "zoneName: later.example, clusterRef: demo")
+            .replace(
+                "{name: later}",
+                "{name: later, annotations: {zonekeeper.dev/zone-id: '%s'}}"
+                    .formatted("a".repeat(32)));
+    operator.apply(zone);
+    operator.awaitReason("DNSZone", "later", "Served");
+    operator.delete("DNSZone", "later");
+    operator.awaitGone("DNSZone", "later");
+    await().atMost(SOON).until(() -> !Answers.has(member.address(), "later.example"));
     var list = operator.client().configMaps().inNamespace("keys").withName("demo-added");
     Map<String, String> older = list.get().getData();
-    operator.apply(manifest("DNSZone", "later", "zoneName: later.example, clusterRef: demo"));
+    operator.apply(zone);
     UpdateKey key = key("later", "grants: [{zoneRef: later}]");
     await().atMost(SOON).until(() -> add(key, "later.example", "kept", "TXT").contains(DONE));
     operator.stop();
@@ -330,7 +341,7 @@ class DeclaredKeysTest {
       var _ = list.edit(now -> now.edit().withData(older).build());
       await()
           .atMost(SOON)
-          .until(() -> member.toString().matches("(?s).*(one by one:|removing) .later.example.*"));
+          .until(() -> member.toString().matches("(?s).*one by one: .later.example.*"));
     } finally {
       operator.start();
     }

@@ -211,7 +211,7 @@ public final class AddedObjects {
     data.put(
         ClusterVolumes.ADDITIONS,
         new String(next.toBytes(ClusterVolumes.additions(folder)), UTF_8));
-    String notes = Removals.after(now.getOrDefault(Removals.FILE, ""), before, next);
+    String notes = Removals.after(notes(now), before, next);
     if (!notes.isEmpty()) {
       data.put(Removals.FILE, notes);
     }
@@ -233,6 +233,14 @@ public final class AddedObjects {
               .formatted(name, bytes >> 10, MOST_BYTES >> 10));
     }
     return data;
+  }
+
+  /** Those of an object that was made again are where its list is: see {@link #parsed}. */
+  private String notes(Map<String, String> data) throws IOException {
+    Path kept = ClusterVolumes.additions(folder).resolveSibling(Removals.FILE);
+    return !data.containsKey(ClusterVolumes.ADDITIONS) && isHere(kept)
+        ? Files.readString(kept)
+        : data.getOrDefault(Removals.FILE, "");
   }
 
   /** Keeps a zone file for the edit that adds the zone. Returns where members find it then. */
