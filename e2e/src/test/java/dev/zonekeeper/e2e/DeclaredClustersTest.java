@@ -141,8 +141,8 @@ class DeclaredClustersTest {
     names.forEach(name -> operator.delete("DNSZone", name));
 
     names.forEach(name -> operator.awaitGone("DNSZone", name));
-    operator.apply(zone("after", ""));
-    operator.awaitReason("DNSZone", "after", "Served");
+    operator.apply(zone("unpruned", ""));
+    operator.awaitReason("DNSZone", "unpruned", "Served");
     for (String name : names) {
       member.awaitAnswer("www." + name + ".example", "A", "192.0.2.1");
     }
