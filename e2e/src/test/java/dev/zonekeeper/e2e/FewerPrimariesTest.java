@@ -395,8 +395,8 @@ class FewerPrimariesTest {
   @Test
   void a_service_comes_back_also_beside_a_change_that_the_api_server_refuses() {
     threePrimaries("denied", "");
-    declare("secondary: {service: {type: NodePort, nodePort: 1}}");
-    awaitMessage("valid range");
+    declare("secondary: {service: {annotations: {'no name': x}}}");
+    awaitMessage("Invalid value");
 
     operator.deleteIn(NAMESPACE, "v1", "Service", "denied-rw");
 

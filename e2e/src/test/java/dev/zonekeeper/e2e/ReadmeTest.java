@@ -47,10 +47,6 @@ final class ReadmeTest {
   }
 
   private static void run(Command command, List<String> prefix, Path home) {
-    if (command.line().contains("kill leader")) {
-      // The next command writes to primary-1, which must live. Refused if primary-0 leads already.
-      shell("./zonekeeper switchover --to primary-0", prefix, home);
-    }
     Program.Outcome outcome =
         await(command.line())
             .atMost(SLOWEST.multipliedBy(2))
