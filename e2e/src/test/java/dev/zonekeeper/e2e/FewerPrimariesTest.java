@@ -104,8 +104,7 @@ class FewerPrimariesTest {
     declare("storage: {type: emptyDir}");
     awaitMessage("the cluster has pvc");
 
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "orphans-primary");
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "orphans-secondary");
+    deleteBothSets();
 
     awaitMessage("pods without a StatefulSet have the data");
     leaseOf(3, 2);
@@ -119,8 +118,7 @@ class FewerPrimariesTest {
     declare("storage: {type: emptyDir}");
     awaitMessage("the cluster has pvc");
 
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "survivor-primary");
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "survivor-secondary");
+    deleteBothSets();
 
     await().atMost(SOON).until(() -> primaries().has("spec"));
     assertThat(primaries().at("/spec/updateStrategy/rollingUpdate/partition").asInt()).isPositive();
@@ -132,8 +130,7 @@ class FewerPrimariesTest {
     declare("primary: {replicas: 1}");
     awaitMessage("the cluster has emptyDir");
 
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "smaller-primary");
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "smaller-secondary");
+    deleteBothSets();
 
     awaitMessage("smaller-primary-2 runs without a StatefulSet");
     declare("primary: {replicas: 3}");
@@ -190,8 +187,7 @@ class FewerPrimariesTest {
     declare("primary: {replicas: 2}, storage: {size: 2Gi}, pods: {heapMiB: 100}");
     awaitMessage("the cluster has 1Gi");
 
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "grown-secondary");
-    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", "grown-primary");
+    deleteBothSets();
 
     awaitMessage("grown-primary-2 stands in");
     assertThat(primaries().at("/spec/replicas").asInt()).isEqualTo(3);
@@ -226,6 +222,11 @@ class FewerPrimariesTest {
             .patch(MERGE, "{\"metadata\": {\"labels\": {\"controller-revision-hash\": \"new\"}}}");
 
     awaitPartition(1);
+  }
+
+  private void deleteBothSets() {
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", cluster + "-secondary");
+    operator.deleteIn(NAMESPACE, "apps/v1", "StatefulSet", cluster + "-primary");
   }
 
   private void awaitPartition(int number) {
