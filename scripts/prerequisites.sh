@@ -211,6 +211,6 @@ find_maven() {
 
 # Maven with the JDK that was found; its own libraries' warnings about that JDK are not for our users.
 maven() {
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED" \
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:--XX:+UseSerialGC} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED" \
     mvn --batch-mode --no-transfer-progress -Dstyle.color=never "$@"
 }

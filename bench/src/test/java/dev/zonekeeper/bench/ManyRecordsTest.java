@@ -15,10 +15,12 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a real API server. The test takes the operator's part. */
+@Tag("api-server")
 class ManyRecordsTest {
   private static final int PORTS = 26_300;
   private static final Duration SOON = Duration.ofSeconds(30);

@@ -3,6 +3,7 @@ package dev.zonekeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -12,11 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What depends on the revisions of a release, which only a real API server keeps. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 final class ChartUpgradesTest {
   private static final String NAMESPACE = "upgrades";
 

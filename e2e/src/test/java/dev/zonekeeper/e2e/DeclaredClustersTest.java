@@ -11,6 +11,7 @@ import com.marcnuri.helm.Helm;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -27,13 +28,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
 /** The life of a cluster of the operator's own, and of zones on it, at a real member. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeclaredClustersTest {
   private static final String NAMESPACE = "clusters";

@@ -13,6 +13,7 @@ import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import dev.zonekeeper.operator.cluster.ClusterWishes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,14 +31,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 
 /** Keys as resources, at a real member, and in the hands of the programs that they are for. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeclaredKeysTest {
   private static final String ZONE = "example.com";

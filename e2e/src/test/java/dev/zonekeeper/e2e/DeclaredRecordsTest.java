@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import dev.zonekeeper.operator.server.NameServer;
 import dev.zonekeeper.operator.server.Serials;
 import java.nio.file.Path;
@@ -18,12 +19,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 
 /** Records as resources, on a real API server and in a {@code named} that somebody else runs. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeclaredRecordsTest {
   private static final String ZONE = "example.com";

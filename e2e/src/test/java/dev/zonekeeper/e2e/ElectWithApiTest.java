@@ -11,6 +11,7 @@ import dev.zonekeeper.elect.Timing;
 import dev.zonekeeper.elect.kubernetes.Api;
 import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.io.IOException;
 import java.net.URI;
@@ -28,13 +29,12 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real replicas with a real API server; their pods are there by name only. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 class ElectWithApiTest {
   private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.zonekeeper.cli.Main;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator with the heap that it has in its image. */
 @Tag("deep")
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 class LargeImportsTest {
   private static final int ZONES = 10;
 

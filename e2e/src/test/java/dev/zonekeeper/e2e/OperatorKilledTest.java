@@ -8,6 +8,7 @@ import dev.zonekeeper.bench.load.ZoneContent;
 import dev.zonekeeper.cli.Main;
 import dev.zonekeeper.dns.net.Addresses;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 
@@ -23,7 +23,7 @@ import org.xbill.DNS.Name;
  * An operator as a process of its own, with many resources, that is killed in the middle of its
  * work.
  */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 class OperatorKilledTest {
   private static final int ZONES = 30;
   private static final int RECORDS = 6;

@@ -10,6 +10,7 @@ import dev.zonekeeper.elect.kubernetes.ApiLease;
 import dev.zonekeeper.elect.kubernetes.OwnPod;
 import dev.zonekeeper.elect.kubernetes.PodRoles;
 import dev.zonekeeper.kubernetes.ApiServer;
+import dev.zonekeeper.kubernetes.WithApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,11 +25,10 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a real API server. */
-@ExtendWith(ApiServer.Extension.class)
+@WithApiServer
 class PodRolesTest {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final Timing TIMING =

@@ -76,16 +76,21 @@ final class ControlPlane implements AutoCloseable {
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-      return parameter.getParameter().getType() == ControlPlane.class;
+      Class<?> type = parameter.getParameter().getType();
+      return type == ControlPlane.class || type == ApiServer.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      return context
-          .getRoot()
-          .getStore(ExtensionContext.Namespace.GLOBAL)
-          .computeIfAbsent(
-              ControlPlane.class, key -> started(programs().orElseThrow()), ControlPlane.class);
+      ControlPlane plane =
+          context
+              .getRoot()
+              .getStore(ExtensionContext.Namespace.GLOBAL)
+              .computeIfAbsent(
+                  ControlPlane.class, key -> started(programs().orElseThrow()), ControlPlane.class);
+      return parameter.getParameter().getType() == ApiServer.class
+          ? new ApiServer("https://127.0.0.1:" + plane.port(), plane.certificate(), ADMIN)
+          : plane;
     }
 
     private static ControlPlane started(Programs programs) {

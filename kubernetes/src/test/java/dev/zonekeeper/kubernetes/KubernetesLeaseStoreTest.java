@@ -35,11 +35,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a real API server. */
-@ExtendWith(ControlPlane.Extension.class)
+@WithApiServer
 class KubernetesLeaseStoreTest {
   private static final Duration LIMIT = Duration.ofSeconds(1);
   private static final Duration SOON = Duration.ofSeconds(20);

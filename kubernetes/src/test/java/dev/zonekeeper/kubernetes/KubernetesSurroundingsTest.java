@@ -41,13 +41,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a real API server, as a service account with the rights of the chart's Role. */
-@ExtendWith(ControlPlane.Extension.class)
+@WithApiServer
 class KubernetesSurroundingsTest {
   private static final String NS = ControlPlane.NAMESPACE;
   private static final String CLUSTER = "demo";

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 
@@ -33,7 +32,7 @@ import org.xbill.DNS.Name;
  * Commands in pods that change what a cluster shall be, on a real API server, with a member's
  * rights.
  */
-@ExtendWith(ControlPlane.Extension.class)
+@WithApiServer
 class KubernetesViewTest {
   private static final String NS = ControlPlane.NAMESPACE;
   private static final String ADDED = "demo-added";

@@ -8,10 +8,9 @@ import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** On a real API server, as a service account with the rights of the chart's Role. */
-@ExtendWith(ControlPlane.Extension.class)
+@WithApiServer
 class ReflectorTest {
   private static final String NS = ControlPlane.NAMESPACE;
   private static final Duration SOON = Duration.ofSeconds(20);

@@ -22,10 +22,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** At a real API server without nodes: pods are objects that this test gives a state. */
-@ExtendWith(ControlPlane.Extension.class)
+@WithApiServer
 class RemoteClusterTest {
   private static final String NS = "remote";
 
