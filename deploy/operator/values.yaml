@@ -11,7 +11,7 @@ image:
   pullSecrets: []
 
 # A first Bind9Cluster. It stays when the release is uninstalled, and when it is no longer named here.
-# If you make it anew with kubectl, keep its annotation helm.sh/resource-policy: without that `helm rollback` to a revision that lacks it deletes it.
+# Its annotation helm.sh/resource-policy sees to that, also at `helm rollback`; the operator puts it back within 30 s when kubectl has taken it off.
 cluster:
   # Empty: none.
   name: ""

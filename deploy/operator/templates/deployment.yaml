@@ -70,6 +70,10 @@ spec:
               value: {{ include "operator.image" . }}
             - name: WATCH_NAMESPACES
               value: {{ join "," .Values.watchNamespaces | quote }}
+            {{- with include "operator.firstCluster" . }}
+            - name: FIRST_CLUSTER
+              value: {{ quote . }}
+            {{- end }}
             - name: LEASE_NAME
               value: {{ include "operator.name" . }}
             - name: LEASE_DURATION_SECONDS

@@ -504,6 +504,22 @@ class DeclaredClustersTest {
     operator.delete("Bind9Cluster", "first");
   }
 
+  /** A rollback to a revision without it would delete it, and the chart has no say in that. */
+  @Test
+  void that_one_alone_gets_back_the_annotation_that_keeps_it_from_helm() throws IOException {
+    assertThat(operator.chart("cluster: {name: charted}"))
+        .containsPattern("name: FIRST_CLUSTER\\s+value: \"" + NAMESPACE + "/charted\"");
+
+    operator.apply(manifest("Bind9Cluster", "charted", ""));
+
+    String policy = "/metadata/annotations/helm.sh~1resource-policy";
+    await()
+        .atMost(SOON)
+        .until(() -> operator.get("Bind9Cluster", "charted").at(policy).asText(), "keep"::equals);
+    assertThat(operator.get("Bind9Cluster", "demo").at(policy).asText()).isEmpty();
+    operator.delete("Bind9Cluster", "charted");
+  }
+
   @Test
   void it_does_not_delete_that_one_though_somebody_has_made_it_anew(@TempDir Path folder)
       throws IOException {

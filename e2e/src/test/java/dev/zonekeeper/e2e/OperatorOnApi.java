@@ -236,7 +236,12 @@ final class OperatorOnApi implements AutoCloseable {
     operator =
         new ZonekeeperOperator(
             new OperatorSettings(
-                "operator-0", namespace, "zonekeeper:test", watched, Optional.empty()),
+                "operator-0",
+                namespace,
+                "zonekeeper:test",
+                watched,
+                Optional.of(namespace + "/charted"),
+                Optional.empty()),
             Config.fromKubeconfig(kubeconfig(namespace + "-operator")),
             () -> Instant.now().plus(ahead));
     operator.start();

@@ -96,6 +96,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
   public UpdateControl<Bind9Cluster> reconcile(Bind9Cluster cluster, Context<Bind9Cluster> context)
       throws InterruptedException, IOException {
     resources.awaitComplete();
+    FirstCluster.keep(cluster, settings, context.getClient());
     Bind9ClusterSpec spec = cluster.getSpec();
     if (spec.external() != null) {
       return outside(cluster, spec.external());

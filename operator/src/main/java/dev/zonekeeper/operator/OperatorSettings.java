@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param namespace where its pod is
  * @param image what it runs as: clusters run it, too, if they do not say another one
  * @param watched the namespaces whose resources it looks after; empty: all
+ * @param firstCluster {@code NAMESPACE/NAME} of the cluster that its chart has made, if any
  * @param election empty when it is the only one and knows it
  */
 public record OperatorSettings(
@@ -23,6 +24,7 @@ public record OperatorSettings(
     String namespace,
     String image,
     Set<String> watched,
+    Optional<String> firstCluster,
     Optional<Election> election) {
   private static final String LEASE = "zonekeeper-operator";
 
@@ -39,7 +41,7 @@ public record OperatorSettings(
   OperatorSettings without(Set<String> namespaces) {
     Set<String> others = new HashSet<>(watched);
     others.removeAll(namespaces);
-    return new OperatorSettings(instance, namespace, image, others, election);
+    return new OperatorSettings(instance, namespace, image, others, firstCluster, election);
   }
 
   /**
@@ -73,6 +75,7 @@ public record OperatorSettings(
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .collect(Collectors.toSet()),
+        optional(environment, "FIRST_CLUSTER"),
         election(environment, namespace));
   }
 
