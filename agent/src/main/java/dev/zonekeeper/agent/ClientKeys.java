@@ -5,6 +5,7 @@ import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.cluster.config.DeepKeyNames;
 import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.ClusterKeys;
 import dev.zonekeeper.dns.KeyRing;
@@ -116,6 +117,7 @@ final class ClientKeys {
     Map<Name, TsigKey> next = new LinkedHashMap<>();
     Map<Name, String> wrong = new LinkedHashMap<>();
     KeyFiles files = new KeyFiles();
+    DeepKeyNames deep = new DeepKeyNames();
     for (ClusterFile.Key key : now.keys()) {
       if (next.size() == ClusterFile.MOST_KEYS) {
         wrong.put(key.name(), "there are %d before it; so are all after it".formatted(next.size()));
@@ -124,6 +126,8 @@ final class ClientKeys {
       try {
         if (isTaken(key.name())) {
           wrong.put(key.name(), "the cluster has a key of that name for itself");
+        } else if (!deep.take(key.name())) {
+          wrong.put(key.name(), DeepKeyNames.NO_ROOM);
         } else {
           TsigKey found = files.find(key);
           requireKnown(found.algorithm(), algorithms);

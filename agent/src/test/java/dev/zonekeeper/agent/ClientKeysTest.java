@@ -84,6 +84,24 @@ class ClientKeysTest {
   }
 
   @Test
+  void soAreThoseWithManyLabelsThatFindNoRoomButNoneWithFew() throws Exception {
+    String secret = Base64.getEncoder().encodeToString(new byte[32]);
+    String[] clients =
+        IntStream.rangeClosed(0, 200)
+            .mapToObj(i -> "k" + i + ".a".repeat(i < 200 ? 99 : 7))
+            .toArray(String[]::new);
+    for (String client : clients) {
+      Files.writeString(
+          folder.resolve(client),
+          "key %s { algorithm hmac-sha256; secret \"%s\"; };".formatted(client, secret));
+    }
+    names(clients);
+
+    assertThat(keys.all()).hasSize(121);
+    assertThat(keys.all().getLast().name()).hasToString(clients[200] + ".");
+  }
+
+  @Test
   void soAreThoseThatComeAfterTheMost() throws Exception {
     String[] clients =
         IntStream.rangeClosed(0, ClusterFile.MOST_KEYS)

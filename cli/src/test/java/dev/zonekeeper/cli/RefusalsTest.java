@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.NewCluster;
 import dev.zonekeeper.control.Zones;
@@ -212,20 +211,22 @@ class RefusalsTest {
     assertRefused(cli.plain(command.split(" ")), message);
   }
 
-  @Test
-  void aKeyThatMembersWouldLeaveOutIsNotMade() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"20000, 0, 20000 keys at most", "121, 99, names of more than 8 labels"})
+  void aKeyThatMembersWouldLeaveOutIsNotMade(int most, int labels, String why) throws Exception {
+    String below = ".a".repeat(labels);
     aClusterThatIsDown();
     ObjectMapper json = new ObjectMapper();
     File file = dir.resolve("cluster.json").toFile();
     JsonNode cluster = json.readTree(file);
     ArrayNode keys = cluster.withArray("keys");
-    while (keys.size() < ClusterFile.MOST_KEYS) {
-      keys.add(keys.get(0).<ObjectNode>deepCopy().put("name", "k" + keys.size()));
+    while (keys.size() < most) {
+      keys.add(keys.get(0).<ObjectNode>deepCopy().put("name", "k" + keys.size() + below));
     }
     json.writeValue(file, cluster);
     var before = content();
 
-    assertRefused(cli.run("key", "add", "more", "--transfer"), "20000 keys at most");
+    assertRefused(cli.run("key", "add", "more" + below, "--transfer"), why);
 
     assertThat(content()).isEqualTo(before);
   }

@@ -2,6 +2,7 @@ package dev.zonekeeper.control;
 
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
+import dev.zonekeeper.cluster.config.DeepKeyNames;
 import dev.zonekeeper.cluster.config.UpdateRule;
 import dev.zonekeeper.dns.TsigKey;
 import java.io.IOException;
@@ -129,6 +130,11 @@ public final class KeyAddition {
       throw OperationFailed.refused(
           "a cluster has %d keys at most; make room with: key remove NAME"
               .formatted(ClusterFile.MOST_KEYS));
+    }
+    DeepKeyNames deep = new DeepKeyNames();
+    cluster.keys().forEach(key -> deep.take(key.name()));
+    if (!deep.take(name)) {
+      throw OperationFailed.refused(DeepKeyNames.NO_ROOM + "; take a shorter name");
     }
   }
 

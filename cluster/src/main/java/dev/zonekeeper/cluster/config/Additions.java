@@ -99,8 +99,12 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
         zones, keys.stream().filter(key -> key.file.stream().allMatch(isThere)).toList());
   }
 
-  /** What the cluster shall be: the cluster file and this together. */
-  public ClusterOutline to(ClusterOutline file) {
+  /**
+   * What the cluster shall be: the cluster file and this together.
+   *
+   * @throws ConfigException together they are more than a cluster can have
+   */
+  public ClusterOutline to(ClusterOutline file) throws ConfigException {
     Map<Name, ClusterFile.Zone> allZones = new LinkedHashMap<>();
     file.zones().forEach(zone -> allZones.put(zone.name(), zone));
     zones.forEach(zone -> allZones.putIfAbsent(zone.name(), zone));

@@ -25,7 +25,7 @@ import org.xbill.DNS.Name;
  * @param name what people call the cluster
  * @param minInSync how many members must hold an update before it is acknowledged, the leader
  *     counted; 1 to the number of primaries
- * @param members at least one of them a primary
+ * @param members 1 to {@link #MOST_PRIMARIES} primaries, and up to {@link #MOST_SECONDARIES} others
  * @param keys the keys that clients sign with; the members' own key is not among them
  * @param queryLog whether members log each query; empty for no
  * @param options how secondaries answer
@@ -50,6 +50,18 @@ public record ClusterFile(
    * that grows with their square.
    */
   public static final int MOST_KEYS = 20_000;
+
+  /** Their names are in each heartbeat, which is one DNS message. */
+  public static final int MOST_PRIMARIES = 100;
+
+  /** The leader keeps something of each zone for each. */
+  public static final int MOST_SECONDARIES = 1_000;
+
+  /**
+   * Of zones and keys that may transfer all zones: a short file can ask for more than an agent has
+   * memory to look at. Far fewer are granted: {@link ZoneMemory#mostRights}.
+   */
+  private static final long MOST_PAIRS = 1_000_000;
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -194,6 +206,13 @@ public record ClusterFile(
     if (primaries == 0) {
       throw new IllegalArgumentException("members: expected at least one of kind primary");
     }
+    atMost(MOST_PRIMARIES, primaries, "members", "of kind primary");
+    atMost(MOST_SECONDARIES, members.size() - primaries, "members", "of kind secondary");
+    atMost(
+        MOST_PAIRS / Math.max(1, zones.size()),
+        keys.stream().filter(Key::transfersAll).count(),
+        "keys",
+        "that may transfer all %d zones".formatted(zones.size()));
     if (minInSync < 1 || minInSync > primaries) {
       throw new IllegalArgumentException(
           "minInSync: expected 1 to "
@@ -463,6 +482,13 @@ public record ClusterFile(
   private static List<InetSocketAddress> everywhere(
       List<Member> members, Function<Member, InetSocketAddress> port) {
     return members.stream().flatMap(member -> member.everywhere(port).stream()).toList();
+  }
+
+  private static void atMost(long most, long found, String field, String which) {
+    if (found > most) {
+      throw new IllegalArgumentException(
+          "%s: expected at most %d %s, found %d".formatted(field, most, which, found));
+    }
   }
 
   private static <T> void unique(String what, List<T> values, Function<T, Object> of) {

@@ -37,8 +37,6 @@ public record ClusterOutline(
   /** The version of the file's format that this program reads. */
   public static final int VERSION = 1;
 
-  private static final int MOST_MEMBERS = 1000;
-
   /**
    * The ports of every member, 1 to 65535.
    *
@@ -71,31 +69,42 @@ public record ClusterOutline(
         new ClusterOutline(
             fields.text("name"),
             fields.integer("minInSync", 1, Integer.MAX_VALUE),
-            fields.integer("primaries", 1, MOST_MEMBERS),
-            fields.integer("secondaries", 0, MOST_MEMBERS),
+            fields.integer("primaries", 1, ClusterFile.MOST_PRIMARIES),
+            fields.integer("secondaries", 0, ClusterFile.MOST_SECONDARIES),
             fields.object("timing", Timing::read),
             ClusterFile.zones(fields),
             ClusterFile.keys(fields),
             ClusterFile.queryLog(fields),
             ClusterFile.options(fields),
             fields.integer("revision", 0, Integer.MAX_VALUE, 0));
-    outline.at(member -> List.of(), ANY_PORTS); // its checks are this file's, too
-    return outline;
+    return outline.checked();
+  }
+
+  /** The checks of a {@link ClusterFile} are this file's, too. */
+  private ClusterOutline checked() {
+    var _ = at(member -> List.of(), ANY_PORTS);
+    return this;
   }
 
   /** This with other zones and keys. */
-  ClusterOutline with(List<ClusterFile.Zone> otherZones, List<ClusterFile.Key> otherKeys) {
-    return new ClusterOutline(
-        name,
-        minInSync,
-        primaries,
-        secondaries,
-        timing,
-        otherZones,
-        otherKeys,
-        queryLog,
-        options,
-        revision);
+  ClusterOutline with(List<ClusterFile.Zone> otherZones, List<ClusterFile.Key> otherKeys)
+      throws ConfigException {
+    try {
+      return new ClusterOutline(
+              name,
+              minInSync,
+              primaries,
+              secondaries,
+              timing,
+              otherZones,
+              otherKeys,
+              queryLog,
+              options,
+              revision)
+          .checked();
+    } catch (IllegalArgumentException wrong) {
+      throw new ConfigException("with what was added: " + wrong.getMessage());
+    }
   }
 
   /** The name of a member that may be elected. */

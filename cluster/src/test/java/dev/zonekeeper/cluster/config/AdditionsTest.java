@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,21 @@ class AdditionsTest {
              "grants": [{"zone": "example.com", "rule": "zonesub ANY"}]},
             {"name": "copy", "file": "/k/copy.key", "transfer": true}
             """);
+  }
+
+  @Test
+  void whatIsTooMuchTogetherIsRefusedAsAFileIs() throws Exception {
+    ClusterOutline copied =
+        chart(
+            "",
+            IntStream.range(0, 1_000)
+                .mapToObj("{\"name\": \"k%d\", \"file\": \"/k\", \"transfer\": true}"::formatted)
+                .collect(Collectors.joining(",")));
+    var zones = IntStream.rangeClosed(0, 1_000).mapToObj(i -> zone("z" + i, "a")).toList();
+
+    assertThatThrownBy(() -> new Additions(zones, List.of()).to(copied))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("at most 999 that may transfer all 1001 zones");
   }
 
   private ClusterOutline chart(String zones, String keys) throws Exception {
@@ -89,7 +105,7 @@ class AdditionsTest {
   }
 
   @Test
-  void bothTogetherAreWhatTheClusterShallBe() {
+  void bothTogetherAreWhatTheClusterShallBe() throws Exception {
     ClusterOutline both = additions().to(chart);
 
     assertThat(both.zones())
@@ -119,7 +135,7 @@ class AdditionsTest {
   }
 
   @Test
-  void whatIsTheChartsNoCommandTakesAway() {
+  void whatIsTheChartsNoCommandTakesAway() throws Exception {
     ClusterFile both = at(additions().to(chart));
 
     assertThatThrownBy(() ->

@@ -69,6 +69,50 @@ class ClusterFileTest {
         .contains(folder.resolve("elsewhere/seeds/example.com.zone"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"primary, 2, 100", "secondary, 1, 1000"})
+  void thereAreOnlySoManyMembers(String kind, int there, int most) throws Exception {
+    String member =
+        """
+        {"name":"m%d","kind":"KIND","dns":"127.0.1.1:%<d","peer":"127.0.1.2:%<d","http":"127.0.1.3:%<d"},
+        """
+            .replace("KIND", kind);
+    Files.writeString(file, withMore(GOOD, "members", most - there, member));
+    assertThat(ClusterFile.load(file).members()).hasSizeGreaterThan(most);
+
+    Files.writeString(file, withMore(GOOD, "members", most - there + 1, member));
+
+    assertThatThrownBy(() -> ClusterFile.load(file))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageEndingWith(
+            "members: expected at most %d of kind %s, found %d", most, kind, most + 1);
+  }
+
+  @Test
+  void theMoreZonesThereAreTheFewerKeysMayTransferThemAll() throws Exception {
+    String zones = withMore(GOOD, "zones", 1_999, "{\"name\":\"z%d.test\"},");
+    String key = "{\"name\":\"k%d\",\"file\":\"k.key\",\"transfer\":true},";
+    Files.writeString(file, withMore(zones, "keys", 500, key));
+    assertThat(ClusterFile.load(file).keys()).hasSize(501);
+
+    Files.writeString(file, withMore(zones, "keys", 501, key));
+
+    assertThatThrownBy(() -> ClusterFile.load(file))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageEndingWith(
+            "keys: expected at most 500 that may transfer all 2000 zones, found 501");
+  }
+
+  /** With so many entries at the beginning of a list, numbered from 1. */
+  private static String withMore(String json, String list, int count, String entry) {
+    StringBuilder more = new StringBuilder("\"" + list + "\":[");
+    String begin = more.toString();
+    for (int i = 1; i <= count; i++) {
+      more.append(entry.formatted(i));
+    }
+    return json.replace(begin, more);
+  }
+
   @Test
   void aMemberMayHaveMoreAddressesThanOne() throws Exception {
     Files.writeString(
