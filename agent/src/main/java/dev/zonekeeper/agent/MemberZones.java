@@ -512,7 +512,7 @@ final class MemberZones {
     ZonePlan next = parts.plan(visible, parts.cluster().current());
     tellDesk(next, visible);
     follow.follower().beingMade(visible.in(Stage.NEW).names());
-    if (next.equals(before)) {
+    if (named.serves(next)) {
       shown = visible;
       return Set.of();
     }

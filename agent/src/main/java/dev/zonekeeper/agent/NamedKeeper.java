@@ -91,6 +91,9 @@ final class NamedKeeper implements StandbyNames.Keeper {
   private volatile ZonePlan plan;
   private volatile Set<Name> answered;
 
+  /** A change has failed: named may have it all the same, or begin with it at its next start. */
+  private volatile boolean isInDoubt;
+
   /** See {@link Serving#respelled}; of the configuration of a secondary alone. */
   private volatile Set<Name> respelled = Set.of();
 
@@ -230,6 +233,11 @@ final class NamedKeeper implements StandbyNames.Keeper {
   /** What named is to serve now. */
   ZonePlan plan() {
     return plan;
+  }
+
+  /** Whether named has that plan for certain, and need not be told. */
+  boolean serves(ZonePlan that) {
+    return !isInDoubt && plan.equals(that);
   }
 
   /** The names of the zones, that of the catalog among them. */
@@ -427,8 +435,10 @@ final class NamedKeeper implements StandbyNames.Keeper {
       either.addAll(next.names());
       answered = either;
       try {
+        isInDoubt = true;
         server.apply(role, serving(role, next));
         plan = next;
+        isInDoubt = false;
         files.areServed();
       } finally {
         files.ids(plan.ids());

@@ -70,9 +70,13 @@ final class ClusterComparedTest {
     assertThat(largestBatch).isGreaterThan(1);
   }
 
-  /** The zone and the keys that the bare server has; and leaders that say what they take. */
+  /**
+   * The zone and the keys that the bare server has; and leaders that say what they take, and stay
+   * on a busy machine: the order of a set is read from one log.
+   */
   private void beginWith(Path zoneFile) throws IOException {
     cluster.down();
+    cluster.editTiming(timing -> timing.put("leaseMillis", 20_000).put("heartbeatsMissed", 40));
     Files.copy(zoneFile, cluster.dir().resolve("compared.zone"));
     for (TsigKey key : RandomUpdates.KEYS.keySet()) {
       key.write(cluster.dir().resolve(key.name() + "key"));

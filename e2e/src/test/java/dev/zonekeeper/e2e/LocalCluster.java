@@ -111,16 +111,17 @@ final class LocalCluster implements AutoCloseable {
 
   private void becomePatient() {
     down();
+    editTiming(timing -> timing.put("syncTimeoutMillis", 10_000).put("writeHoldMillis", 20_000));
+    upAgain();
+  }
+
+  /** Of all members, from their next start. */
+  void editTiming(Consumer<ObjectNode> change) {
     for (ClusterStatus.Member member : status().members()) {
       edit(
           folder(member.name()).resolve("agent.json"),
-          agent ->
-              agent
-                  .withObjectProperty("timing")
-                  .put("syncTimeoutMillis", 10_000)
-                  .put("writeHoldMillis", 20_000));
+          agent -> change.accept(agent.withObjectProperty("timing")));
     }
-    upAgain();
   }
 
   /** Changes what a file of JSON says. Members read theirs when they start. */

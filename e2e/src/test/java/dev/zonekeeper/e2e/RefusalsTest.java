@@ -10,11 +10,13 @@ import dev.zonekeeper.control.Progress;
 import dev.zonekeeper.control.ZoneAddition;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
+import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.xbill.DNS.Name;
 
-/** Zones that cannot be made, while the lead moves. */
+/** Changes that cannot be made, while the lead moves or named hangs. */
 final class RefusalsTest {
   private static final String SEED = "$TTL 60\n@ SOA a. b. 1 3600 600 604800 60\n@ NS a.\n";
 
@@ -43,6 +45,32 @@ final class RefusalsTest {
       cluster.zonekeeper("switchover").expect(0);
 
       awaitRefusals(cluster, leader, 2);
+    }
+  }
+
+  @Test
+  void one_that_is_taken_back_while_named_hangs_is_not_what_the_next_named_begins_with()
+      throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "1", "--secondaries", "0", "--min-in-sync", "1")) {
+      ClusterStatus status = cluster.status();
+      UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
+      Path file = cluster.dir().resolve("cluster.json");
+      Path conf = cluster.agent("primary-0").data().resolve("named.conf");
+      String withKey = Files.readString(file);
+      String before = Files.readString(conf);
+      cluster.kill("primary-0", What.NAMED, Signal.STOP);
+      LocalCluster.edit(file, whole -> whole.putArray("keys"));
+      await()
+          .atMost(LocalCluster.HEALING)
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> !Files.readString(conf).equals(before));
+
+      Files.writeString(file, withKey);
+
+      Updates.sendUntilTaken(
+          status.member("primary-0").dnsAddress(),
+          () -> Updates.add(key, "back." + LocalCluster.ZONE, "192.0.2.1"));
     }
   }
 
