@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.zonekeeper.cluster.config.ZoneMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,23 @@ class LocalClusterTest {
         .isEmpty();
     assertThat(result.out()).contains(out);
     assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void aMemberGetsMemoryAlsoForZonesThatTheFileHasLost() throws Exception {
+    Path zones = Files.createDirectories(dir.resolve("members/primary-1/data/dyn"));
+    for (int i = 0; i < 640; i++) {
+      Files.createFile(zones.resolve("z" + i + ".db"));
+      Files.createFile(zones.resolve("z" + i + ".db.jnl"));
+    }
+
+    assertThat(cli.run("local", "kill", "secondary-0").exitCode()).isZero();
+    assertThat(cli.run("local", "start", "secondary-0").exitCode()).isZero();
+
+    String pid = Files.readString(dir.resolve("members/secondary-0/run/agent.pid")).strip();
+    assertThat(
+            ProcessHandle.of(Long.parseLong(pid)).orElseThrow().info().commandLine().orElseThrow())
+        .contains("-Xmx" + (ZoneMemory.heapMib(640) + ZoneMemory.RESERVE_MIB) + "m");
   }
 
   @Test

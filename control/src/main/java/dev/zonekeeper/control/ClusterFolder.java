@@ -65,6 +65,12 @@ public record ClusterFolder(Path root) implements Place {
       return root.resolve("data");
     }
 
+    /** About how many zones it has on its disk; 0 if that cannot be read. */
+    int zones() {
+      String[] files = data().resolve("dyn").toFile().list((_, name) -> !name.endsWith(".jnl"));
+      return files == null ? 0 : files.length;
+    }
+
     public Path run() {
       return root.resolve("run");
     }

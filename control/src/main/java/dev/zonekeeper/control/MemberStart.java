@@ -86,7 +86,7 @@ public final class MemberStart {
       }
     }
     List<String> command = new ArrayList<>(agentCommand);
-    int heap = ZoneMemory.heapMib(folder.inForce().zones().size());
+    int heap = ZoneMemory.heapMib(zones());
     command.add(1, "-Xmx" + (heap + ZoneMemory.RESERVE_MIB) + "m");
     command.add(1, "-D" + Heap.RESERVE + "=" + ZoneMemory.RESERVE_MIB);
     for (ClusterFolder.MemberFolder member : down) {
@@ -98,6 +98,13 @@ public final class MemberStart {
           ? OperationFailed.refused(why)
           : OperationFailed.notDone(why + "; the others are started");
     }
+  }
+
+  /** The cluster may keep zones that its file has lost. */
+  private int zones() throws IOException, OperationFailed {
+    return folder.allMembers().stream()
+        .mapToInt(ClusterFolder.MemberFolder::zones)
+        .reduce(folder.inForce().zones().size(), Math::max);
   }
 
   private static Optional<String> mistakeIn(ClusterFolder.MemberFolder member) throws IOException {

@@ -283,7 +283,10 @@ final class Fields {
    */
   static String written(Path path, Path folder, Path root) {
     Path absolute = path.toAbsolutePath().normalize();
-    return absolute.startsWith(root) ? folder.relativize(absolute).toString() : absolute.toString();
+    if (!absolute.startsWith(root)) {
+      return absolute.toString();
+    }
+    return absolute.equals(folder) ? "." : folder.relativize(absolute).toString();
   }
 
   /** The content of a file that people read as well. */

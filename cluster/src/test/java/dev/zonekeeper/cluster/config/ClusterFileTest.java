@@ -69,6 +69,16 @@ class ClusterFileTest {
         .contains(folder.resolve("elsewhere/seeds/example.com.zone"));
   }
 
+  @Test
+  void soIsAPathThatIsTheFolderItself() throws Exception {
+    Files.writeString(file, GOOD.replace("seeds/example.com.zone", "."));
+    ClusterFile before = ClusterFile.load(file);
+
+    before.write(file);
+
+    assertThat(ClusterFile.load(file)).isEqualTo(before);
+  }
+
   @ParameterizedTest
   @CsvSource({"primary, 2, 100", "secondary, 1, 1000"})
   void thereAreOnlySoManyMembers(String kind, int there, int most) throws Exception {
