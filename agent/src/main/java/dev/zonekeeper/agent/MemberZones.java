@@ -175,6 +175,14 @@ final class MemberZones {
     attempt(() -> parts.home().markers().keepOnly(named.plan().ids().keySet()));
   }
 
+  /** The same at a leader, which serves what it has committed and not what its named has. */
+  synchronized void makeUpLeading() {
+    if (isBehind) {
+      isBehind = false;
+      attempt(this::refresh);
+    }
+  }
+
   /** The zones that this member has. */
   Catalog shown() {
     return shown;

@@ -279,6 +279,8 @@ final class PrimaryMember
         if (election.standing().ownEpoch().isEmpty()) {
           zones.makeUp();
           wishes.has(zones.shown());
+        } else {
+          zones.makeUpLeading();
         }
       });
     }

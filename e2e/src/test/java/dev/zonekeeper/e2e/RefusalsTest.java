@@ -8,6 +8,7 @@ import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.Place;
 import dev.zonekeeper.control.Progress;
 import dev.zonekeeper.control.ZoneAddition;
+import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.LocalCluster.Signal;
 import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
@@ -16,6 +17,8 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -71,6 +74,27 @@ final class RefusalsTest {
       Updates.sendUntilTaken(
           status.member("primary-0").dnsAddress(),
           () -> Updates.add(key, "back." + LocalCluster.ZONE, "192.0.2.1"));
+    }
+  }
+
+  @Test
+  void a_leader_that_could_not_give_named_a_new_cluster_key_tries_again() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "1", "--secondaries", "0", "--min-in-sync", "1")) {
+      Path conf = cluster.agent("primary-0").data().resolve("named.conf");
+      Path inTheWay = conf.resolveSibling("named.conf.new");
+      Files.createDirectories(inTheWay.resolve("full"));
+      Files.writeString(
+          new ClusterFolder(cluster.dir()).clusterKey(),
+          TsigKey.generate("next", new SecureRandom()).statement(),
+          StandardOpenOption.APPEND);
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> !cluster.logs().mentions("primary-0", "not serve what it should").isEmpty());
+
+      Folders.delete(inTheWay);
+
+      await().atMost(LocalCluster.HEALING).until(() -> Files.readString(conf).contains("\"next"));
     }
   }
 
