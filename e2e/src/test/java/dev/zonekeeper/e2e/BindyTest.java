@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resources of Bindy's on a real API server, with the definitions that we give them. */
 @WithApiServer
+@Order(0) // its operator looks after all namespaces, and what other classes have left there
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BindyTest {
