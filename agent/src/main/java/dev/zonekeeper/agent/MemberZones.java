@@ -306,7 +306,7 @@ final class MemberZones {
           .ifPresent(why -> without.put(zone.name(), Lacking.of(zone, why, inSync)));
     }
     lacking = Copies.of(without);
-    tellDesk(named.plan(), visible);
+    tellDesk(named.plan().zones(), visible);
     boolean hasAll = visible.specs().stream().allMatch(zone -> !isLacking(zone) || zone.isStatic());
     desk.ifPresent(d -> d.admit(hasAll && !isAnyGoing()));
     return lacking();
@@ -518,7 +518,7 @@ final class MemberZones {
       throws IOException, BadConfiguration, InterruptedException {
     ZonePlan before = named.plan();
     ZonePlan next = parts.plan(visible, parts.cluster().current());
-    tellDesk(next, visible);
+    tellDesk(next.zones(), visible);
     follow.follower().beingMade(visible.in(Stage.NEW).names());
     if (named.serves(next)) {
       shown = visible;
@@ -534,7 +534,8 @@ final class MemberZones {
         parts.home().markers().set(zone);
       }
       follow.zones(before.ids());
-      tellDesk(before, shown);
+      // What goes stays gone, though named has it still: its updates would go with it.
+      tellDesk(before.zonesAlsoIn(next), shown);
       throw e;
     }
     shown = visible;
@@ -564,8 +565,8 @@ final class MemberZones {
    * Nobody waits for a zone that this member leads without. One that is found again is shown to
    * clients when that is in the catalog: else the next leader would take an older copy for as good.
    */
-  private void tellDesk(ZonePlan plan, Catalog visible) {
-    List<ZoneSpec> led = plan.zones().stream().filter(zone -> !isLacking(zone)).toList();
+  private void tellDesk(List<ZoneSpec> zones, Catalog visible) {
+    List<ZoneSpec> led = zones.stream().filter(zone -> !isLacking(zone)).toList();
     Set<Name> unseen =
         visible.zones().values().stream()
             .filter(zone -> isLacking(zone.spec()) || zone.lost().isPresent())

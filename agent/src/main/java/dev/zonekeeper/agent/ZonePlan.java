@@ -139,6 +139,11 @@ record ZonePlan(Serving serving, Map<Name, String> ids, Map<Name, Writers> write
     };
   }
 
+  /** Those zones that the other plan has, too, with the same id. */
+  List<ZoneSpec> zonesAlsoIn(ZonePlan other) {
+    return zones().stream().filter(zone -> zone.id().equals(other.ids.get(zone.zone()))).toList();
+  }
+
   /** The ids of those zones whose name is not that of another zone in the other plan. */
   Map<Name, String> idsThatReplaceNoneOf(ZonePlan other) {
     Map<Name, String> left = new HashMap<>(ids);

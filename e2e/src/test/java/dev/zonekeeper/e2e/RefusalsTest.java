@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,37 @@ final class RefusalsTest {
       Folders.delete(inTheWay);
 
       await().atMost(LocalCluster.HEALING).until(() -> Files.readString(conf).contains("\"next"));
+    }
+  }
+
+  /** They would be lost: asked for again, it begins anew from its seed. */
+  @Test
+  void a_zone_that_is_removed_takes_no_updates_though_named_cannot_be_relieved_of_it()
+      throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "1", "--secondaries", "0", "--min-in-sync", "1")) {
+      Path file = cluster.dir().resolve("cluster.json");
+      String without = Files.readString(file);
+      cluster.zonekeeper("zone add", "gone.example").expect(0);
+      String with = Files.readString(file);
+      ClusterStatus status = cluster.status();
+      InetSocketAddress server = status.member("primary-0").dnsAddress();
+      UpdateKey key = UpdateKey.read(Path.of(status.keyFile()));
+      Supplier<byte[]> update =
+          () -> Updates.add(key, "gone.example", "a.gone.example", "192.0.2.1");
+      Path inTheWay = cluster.agent("primary-0").data().resolve("named.conf.new");
+      Files.createDirectories(inTheWay.resolve("full"));
+      Files.writeString(file, without);
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> !cluster.logs().mentions("primary-0", "zones are not yet what").isEmpty());
+      Files.writeString(file, with);
+
+      assertThat(Updates.sendOverTcp(server, update.get())).isNotEqualTo("NOERROR");
+
+      Updates.sendUntilTaken(server, () -> Updates.add(key, "a." + LocalCluster.ZONE, "192.0.2.1"));
+      Folders.delete(inTheWay);
+      Updates.sendUntilTaken(server, update);
     }
   }
 
