@@ -15,6 +15,7 @@ import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -564,7 +565,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
         Path journal = slow.folder(leader).resolve("data/dyn/catalog.zonekeeper.zone.jnl");
         await("the leader's catalog has it as gone")
             .atMost(LocalCluster.HEALING)
-            .until(() -> Files.readString(journal, StandardCharsets.ISO_8859_1).contains("gone"));
+            .until(() -> written(journal).contains("gone"));
         slow.kill(leader, What.BOTH, Signal.KILL);
         Files.writeString(file, with);
 
@@ -578,6 +579,13 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
         slow.kill(hanging, What.BOTH, Signal.KILL);
       }
     }
+  }
+
+  /** Up to the end that its header names: named moves that when the change is on the disk. */
+  private static String written(Path journal) throws IOException {
+    byte[] all = Files.readAllBytes(journal);
+    int end = Math.min(ByteBuffer.wrap(all).getInt(28), all.length);
+    return new String(all, 0, end, StandardCharsets.ISO_8859_1);
   }
 
   private static Collection<String> inSync(LocalCluster of) throws IOException {
