@@ -17,7 +17,8 @@ start() {
   shift 2
   (
     echo "$BASHPID" >"$group/cgroup.procs"
-    exec setsid "$@"
+    # Memory is less scarce here than processor time, of which the garbage of Go's programs takes much.
+    GOGC=400 GOMEMLIMIT=1GiB exec setsid "$@"
   ) >>"$state/log/$name.log" 2>&1 </dev/null 9>&- &
   echo $! >"$state/$name.pid"
 }

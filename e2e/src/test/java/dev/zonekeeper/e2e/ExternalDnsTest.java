@@ -27,7 +27,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/clients/external-dns.md: its manifest is applied to a real API server, and external-dns runs
  * here with the arguments, the secret and the rights that it has there.
  */
-@Tag("kubernetes")
 @Order(0)
 @WithApiServer
 final class ExternalDnsTest {

@@ -576,24 +576,19 @@ final class KubernetesRelease implements AutoCloseable {
   }
 
   void awaitThat(String inWords, Duration limit, Callable<Boolean> condition) {
-    AtomicReference<String> last = new AtomicReference<>("");
     try {
       await(inWords)
           .atMost(limit)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(250))
-          .until(() -> {
-            boolean holds = condition.call();
-            last.set(holds ? "" : ailment());
-            return holds;
-          });
+          .until(condition);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(
           "expected within %s: %s. Instead: %s%n%s%n%s"
               .formatted(
                   limit,
                   inWords,
-                  last.get(),
+                  ailment(),
                   kubectl("get", "pods,leases,pvc", "--output", "wide").run().printed(),
                   logsAround(Instant.now().minusSeconds(30))),
           e);

@@ -13,12 +13,15 @@ import dev.zonekeeper.operator.OperatorSettings;
 import dev.zonekeeper.operator.ZonekeeperOperator;
 import dev.zonekeeper.operator.resource.Kinds;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
@@ -57,6 +60,13 @@ final class OperatorOnApi implements AutoCloseable {
   private final KubernetesClient client;
   private final String namespace;
   private final Set<String> watched;
+  private final Map<
+          List<String>,
+          MixedOperation<
+              GenericKubernetesResource,
+              GenericKubernetesResourceList,
+              Resource<GenericKubernetesResource>>>
+      kinds = new ConcurrentHashMap<>();
   private volatile Duration ahead = Duration.ZERO;
   private ZonekeeperOperator operator;
 
@@ -210,8 +220,7 @@ final class OperatorOnApi implements AutoCloseable {
   void touch(String kind, String name) {
     try {
       var _ =
-          client
-              .genericKubernetesResources(OURS, kind)
+          all(OURS, kind)
               .inNamespace(namespace)
               .withName(name)
               .patch(
@@ -354,7 +363,17 @@ final class OperatorOnApi implements AutoCloseable {
   }
 
   void deleteIn(String where, String group, String kind, String name) {
-    client.genericKubernetesResources(group, kind).inNamespace(where).withName(name).delete();
+    all(group, kind).inNamespace(where).withName(name).delete();
+  }
+
+  /** The client would ask the API server for its kinds each time, which is more than one object. */
+  private MixedOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          Resource<GenericKubernetesResource>>
+      all(String group, String kind) {
+    return kinds.computeIfAbsent(
+        List.of(group, kind), _ -> client.genericKubernetesResources(group, kind));
   }
 
   /** A resource as it is now. */
@@ -382,7 +401,7 @@ final class OperatorOnApi implements AutoCloseable {
 
   /** Missing if it is not there. */
   JsonNode getIn(String where, String group, String kind, String name) {
-    var all = client.genericKubernetesResources(group, kind);
+    var all = all(group, kind);
     GenericKubernetesResource found =
         (where == null ? all : all.inNamespace(where)).withName(name).get();
     return JSON.valueToTree(found);

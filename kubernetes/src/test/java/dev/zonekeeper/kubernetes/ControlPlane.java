@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -187,7 +188,10 @@ final class ControlPlane implements AutoCloseable {
   private Process launch(String program, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(program));
     command.addAll(List.of(arguments));
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // Memory is less scarce here than processor time, of which their garbage takes much.
+    builder.environment().putAll(Map.of("GOGC", "400", "GOMEMLIMIT", "1GiB"));
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(
             ProcessBuilder.Redirect.appendTo(
