@@ -322,12 +322,13 @@ final class NamedKeeper implements StandbyNames.Keeper {
     }
   }
 
-  /** Returns when named serves the zones, or has said that it cannot. */
+  /** Returns when named serves the zones that are still there, or has said that it cannot. */
   Set<Name> awaitZones(Set<Name> zones) throws IOException, InterruptedException {
     long began = System.nanoTime();
     Set<Name> missing = zones;
     while (!missing.isEmpty()) {
-      missing = server.zonesReady(role, missing, VERDICT_LOOK);
+      missing = new HashSet<>(server.zonesReady(role, missing, VERDICT_LOOK));
+      missing.retainAll(plan.names());
       if (missing.stream().allMatch(zone -> error(zone).isPresent())) {
         return missing;
       }

@@ -110,6 +110,15 @@ class NamedKeeperTest implements NamedKeeper.Listener {
   }
 
   @Test
+  void aZoneThatHasGoneMeanwhileIsNotWaitedFor() throws Exception {
+    Set<Name> before = keeper.zones();
+    keeper.serve(
+        new ZonePlan(new Serving(fixture.members, List.of(), List.of()), Map.of(), Map.of()));
+
+    assertThat(keeper.awaitZones(before)).isEmpty();
+  }
+
+  @Test
   void aSecondaryZoneIsLoadedAnewAsOftenAsItIsAskedForButNoPrimaryOne() throws Exception {
     for (int serial = 2; serial <= 3; serial++) {
       keeper.awaitZones(Set.of(ZONE));
