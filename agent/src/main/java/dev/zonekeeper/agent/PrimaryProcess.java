@@ -341,7 +341,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("deleted-names", () -> deletedNames.run(named::zones));
     threads.start("standby-names", standbyNames()::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
-    threads.start("quarantine", parts.files().quarantine()::run);
+    threads.start("quarantine", () -> parts.files().quarantine().run(parts.diskLimit()));
     threads.start("growth-watch", growth::watch);
     threads.start("upkeep", member::upkeep);
     threads.start("better-leader", betterLeader::run);

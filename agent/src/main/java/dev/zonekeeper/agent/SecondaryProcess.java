@@ -113,7 +113,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
     threads.start("named-watch", () -> named.watch(follow::isUnheeded, () -> false));
     threads.start("journal-upkeep", parts.journalUpkeep(named::zones, follow::holdsUpWriting)::run);
     threads.start("heap-reserve", HeapReserve::keepFree);
-    threads.start("quarantine", parts.files().quarantine()::run);
+    threads.start("quarantine", () -> parts.files().quarantine().run(parts.diskLimit()));
     threads.start("cluster-watch", () -> parts.cluster().run(member::configure));
     threads.start("cluster-keys-watch", () -> parts.followClusterKeys(member::refresh));
     threads.start(

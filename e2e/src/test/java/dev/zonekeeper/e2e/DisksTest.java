@@ -298,6 +298,37 @@ final class DisksTest {
     }
   }
 
+  @Test
+  void a_zone_that_is_made_and_removed_again_and_again_fills_no_disk(@TempDir Path folder)
+      throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String member = cluster.awaitLeader().standbys().getFirst();
+    StringBuilder twoMegabytes = new StringBuilder("$TTL 60\n@ SOA ns.other. host 1 1h 1m 1w 60\n");
+    twoMegabytes.append("@ NS ns.other.\n");
+    for (int i = 0; i < 1_150; i++) {
+      twoMegabytes.append("n%d TXT%s\n".formatted(i, (" " + "x".repeat(250)).repeat(7)));
+    }
+    Path seed = Files.writeString(folder.resolve("filler.zone"), twoMegabytes);
+    try (SmallDisk disk = SmallDisk.under(cluster, member)) {
+      disk.fillAllBut(12 << 20);
+      cluster.zonekeeper("zone add", "mistake.example").expect(0);
+      cluster.zonekeeper("zone remove", "mistake.example").expect(0);
+
+      for (int round = 0; round < 7; round++) {
+        cluster.zonekeeper("zone add", "filler.example", "--file", seed.toString()).expect(0);
+        cluster.awaitWhole();
+        cluster.zonekeeper("zone remove", "filler.example").expect(0);
+      }
+
+      cluster.awaitWhole();
+      assertThat(cluster.agent(member).data().resolve("quarantine").toFile().list())
+          .anyMatch(name -> name.contains("mistake.example"))
+          .filteredOn(name -> name.contains("filler.example"))
+          .hasSizeBetween(1, 5);
+      disk.free();
+    }
+  }
+
   private static void filled(LocalCluster cluster, String member, SmallDisk disk, Runnable fill) {
     try (Writers writers = Writers.at(cluster)) {
       writers.awaitMore(SOME);

@@ -68,6 +68,11 @@ final class SmallDisk implements AutoCloseable {
     }
   }
 
+  /** Until so many bytes are left. */
+  void fillAllBut(int bytes) throws IOException {
+    Files.write(filler(), new byte[Math.toIntExact(data.toFile().getUsableSpace() - bytes)]);
+  }
+
   /** There is room, and not for one more file: so are quotas, and file systems without inodes. */
   void useUpFiles() {
     try {

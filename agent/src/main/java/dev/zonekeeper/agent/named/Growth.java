@@ -124,7 +124,8 @@ public final class Growth {
     }
   }
 
-  private static long left(Path folder) {
+  /** Bytes that the disk of a folder has left; all there could be if that is not known. */
+  static long left(Path folder) {
     try {
       return Files.getFileStore(folder).getUsableSpace();
     } catch (IOException e) {

@@ -10,20 +10,43 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * What had to go from among a member's zone files: each in a folder of its own, with the reason in
- * {@code reason.txt}. What removed zones have left is deleted in the end, for all members have the
- * same of it, and their disks would be full at the same time. All else stays until a person takes
- * it away.
+ * {@code reason.txt}. What removed zones have left is deleted in the end, and sooner where room is
+ * short, for all members have the same of it, and their disks would be full at the same time. All
+ * else stays until a person takes it away.
  */
 public final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
-  private static final Duration LOOK_EVERY = Duration.ofMinutes(10);
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+
+  /** There may be thousands of folders: while there is room they are read every ten minutes. */
+  private static final int LOOKS_TO_A_COUNT = 300;
+
+  /** In bytes: ext4 has one inode for so many. */
+  private static final long LEAST_OF_A_FILE = 16 << 10;
+
+  /** A folder's name, up to the id of the zone. */
+  private static final Pattern OF_A_REMOVED_ZONE =
+      Pattern.compile(
+          "(?<left>%s|%s)[0-9T.]+Z-(?<zone>[^+]*)"
+              .formatted(Left.WRITTEN.prefix, Left.COPY.prefix));
+
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -49,6 +72,9 @@ public final class Quarantine {
   private final Path root;
   private final Clock clock;
 
+  /** The bytes of what removed zones have left, as far as no person has deleted some. */
+  private final AtomicLong taken = new AtomicLong();
+
   /**
    * Makes nothing yet.
    *
@@ -72,10 +98,13 @@ public final class Quarantine {
 
   /** The same for what nobody will want back after some time. */
   Path take(Path file, Left left) throws IOException {
-    return take(left.prefix, file, file.getFileName().toString(), "the zone was removed");
+    Path folder = take(left.prefix, file, file.getFileName().toString(), "the zone was removed");
+    taken.addAndGet(size(folder));
+    return folder;
   }
 
-  private Path take(String prefix, Path file, String zone, String reason) throws IOException {
+  private synchronized Path take(String prefix, Path file, String zone, String reason)
+      throws IOException {
     String name = prefix + STAMP.format(clock.instant()) + "-" + file.getFileName();
     Path folder = newFolder(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
     Files.writeString(
@@ -102,10 +131,19 @@ public final class Quarantine {
     }
   }
 
-  /** Deletes what is old, again and again, until interrupted. */
-  public void run() throws InterruptedException {
-    while (!Thread.interrupted()) {
-      deleteOld();
+  /**
+   * Deletes what is old or in the way, again and again, until interrupted.
+   *
+   * @param diskLimit bytes that the member must never have, whatever the disk has left
+   */
+  public void run(long diskLimit) throws InterruptedException {
+    for (long look = 0; !Thread.interrupted(); look++) {
+      long bytes = taken.get();
+      if (look % LOOKS_TO_A_COUNT == 0
+          || (bytes > 0 && bytes > room(Growth.left(root), diskLimit))) {
+        deleteOld();
+        makeRoom(Growth.left(root), diskLimit);
+      }
       Thread.sleep(LOOK_EVERY);
     }
   }
@@ -114,8 +152,7 @@ public final class Quarantine {
   void deleteOld() {
     for (Path folder : list(root)) {
       if (Stream.of(Left.values()).anyMatch(left -> isOld(folder, left))) {
-        list(folder).forEach(Quarantine::delete);
-        delete(folder);
+        deleteWithAll(folder);
       }
     }
   }
@@ -124,6 +161,88 @@ public final class Quarantine {
     String name = folder.getFileName().toString();
     String oldest = left.prefix + STAMP.format(clock.instant().minus(left.kept));
     return name.startsWith(left.prefix) && name.compareTo(oldest) < 0;
+  }
+
+  /**
+   * Deletes what removed zones have left until it takes no more than is free. Copies go first, then
+   * the oldest of the zone that has left most: who makes and removes a zone again and again loses
+   * its own data, and not that of others.
+   *
+   * @param free bytes that the disk has left
+   * @param diskLimit bytes that the member must never have
+   */
+  void makeRoom(long free, long diskLimit) {
+    taken.set(0); // what comes meanwhile may count twice, until the next time
+    Map<String, Remains> byZone = new HashMap<>();
+    for (Path folder : list(root).stream().sorted().toList()) {
+      Matcher name = OF_A_REMOVED_ZONE.matcher(folder.getFileName().toString());
+      if (name.lookingAt()) {
+        boolean areCopies = name.group("left").equals(Left.COPY.prefix);
+        byZone
+            .computeIfAbsent(name.group("left") + name.group("zone"), _ -> new Remains(areCopies))
+            .add(folder, size(folder));
+      }
+    }
+    Queue<Remains> inTurn = new PriorityQueue<>(Remains.FIRST_TO_GO);
+    inTurn.addAll(byZone.values());
+    long all = inTurn.stream().mapToLong(remains -> remains.bytes).sum();
+    long freed = 0;
+    while (!inTurn.isEmpty() && all - freed > room(Math.min(free, all) + freed, diskLimit)) {
+      Remains remains = inTurn.remove();
+      Map.Entry<Path, Long> oldest = remains.takeOldest();
+      LOG.warn("{} is deleted before its time: the disk is short of room", oldest.getKey());
+      deleteWithAll(oldest.getKey());
+      freed += oldest.getValue();
+      if (!remains.folders.isEmpty()) {
+        inTurn.add(remains);
+      }
+    }
+    taken.addAndGet(all - freed);
+  }
+
+  /** As much as {@link Growth} lets one zone have: so one that is removed alone is kept. */
+  private static long room(long free, long diskLimit) {
+    return Math.min(free, diskLimit / 4);
+  }
+
+  /** The folders of one kind of the zones of one name, the oldest first, each with its bytes. */
+  private static final class Remains {
+    static final Comparator<Remains> FIRST_TO_GO =
+        Comparator.<Remains, Boolean>comparing(one -> one.areCopies)
+            .thenComparingLong(one -> one.bytes)
+            .reversed();
+
+    private final boolean areCopies;
+    private final SequencedMap<Path, Long> folders = new LinkedHashMap<>();
+    private long bytes;
+
+    Remains(boolean areCopies) {
+      this.areCopies = areCopies;
+    }
+
+    void add(Path folder, long size) {
+      folders.put(folder, size);
+      bytes += size;
+    }
+
+    Map.Entry<Path, Long> takeOldest() {
+      Map.Entry<Path, Long> oldest = folders.pollFirstEntry();
+      bytes -= oldest.getValue();
+      return oldest;
+    }
+  }
+
+  /** Not while the folder is being filled. */
+  private synchronized long size(Path folder) {
+    return LEAST_OF_A_FILE
+        + list(folder).stream()
+            .mapToLong(file -> Math.max(LEAST_OF_A_FILE, file.toFile().length()))
+            .sum();
+  }
+
+  private static void deleteWithAll(Path folder) {
+    list(folder).forEach(Quarantine::delete);
+    delete(folder);
   }
 
   private static List<Path> list(Path folder) {
