@@ -1,6 +1,5 @@
 package dev.zonekeeper.operator.bindy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.operator.bindy.Translation.Made;
 import dev.zonekeeper.operator.resource.ApiGroup;
@@ -30,15 +29,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -57,7 +53,7 @@ public final class BindyBridge implements AutoCloseable {
   private static final String MADE_THERE = GROUP + "/managed-by";
 
   /** Annotation of ours: what they were made of. */
-  private static final String OF = "zonekeeper.dev/of";
+  static final String OF = "zonekeeper.dev/of";
 
   /** Annotation of ours: the definitions that there were when they were made. */
   private static final String DEFINITIONS = "zonekeeper.dev/definitions";
@@ -337,8 +333,8 @@ public final class BindyBridge implements AutoCloseable {
    * @return false: that is more than its share of a round
    */
   private boolean bring(Translation anew, List<Foreign> sources, Set<String> wanted) {
-    Translation translation =
-        new Translation(withoutHeldSets(asTheyAreCalled(anew.made()), wanted), anew.cannot());
+    Present present = new Present(kind -> oursIn(sources.getFirst().namespace(), kind));
+    Translation translation = new Translation(present.fit(anew.made(), wanted), anew.cannot());
     Map<String, String> cannot = new HashMap<>(translation.cannot());
     List<Made> all = new ArrayList<>();
     Comparator<Made> holdersFirst = Comparator.comparing(made -> !isThere(made));
@@ -370,92 +366,7 @@ public final class BindyBridge implements AutoCloseable {
     return there != null && annotation(there, OF).equals(Optional.of(sources(made)));
   }
 
-  /** With a resource goes what it has in DNS, so one that is there keeps its name. */
-  private List<Made> asTheyAreCalled(List<Made> all) {
-    Map<List<String>, Queue<String>> others = setsOfOtherNames(all);
-    List<Made> called = new ArrayList<>();
-    for (Made made : all) {
-      if (made.kind().equals("DNSZone")) {
-        called.add(asTheZoneIsCalled(made));
-      } else if (made.kind().equals(Translation.INLINE) && find(made) == null) {
-        Queue<String> names = others.get(entry(made));
-        called.add(names == null || names.isEmpty() ? made : made.called(names.remove()));
-      } else {
-        called.add(made);
-      }
-    }
-    return called;
-  }
-
-  /**
-   * An inline record that is gone may be the one with a typo in its name or type. So while its zone
-   * has such a one, all resources of its RRset stay as they are.
-   *
-   * @param wanted gets their keys
-   */
-  private List<Made> withoutHeldSets(List<Made> all, Set<String> wanted) {
-    Set<String> mistyped =
-        all.stream()
-            .filter(made -> made.kind().equals(Translation.INLINE) && !made.namesASet())
-            .map(BindyBridge::sources)
-            .collect(Collectors.toSet());
-    if (mistyped.isEmpty()) {
-      return all;
-    }
-    Set<List<String>> held = new HashSet<>(setsOfOtherNames(all).keySet());
-    held.removeIf(entry -> !mistyped.contains(entry.getFirst()));
-    oursIn(all.getFirst().namespace(), Translation.INLINE)
-        .filter(one -> held.contains(entry(one)))
-        .forEach(one -> wanted.add(key(one)));
-    return all.stream()
-        .filter(made -> !made.kind().equals(Translation.INLINE) || !held.contains(entry(made)))
-        .toList();
-  }
-
-  /** By {@link #entry}, those of inline records that an earlier release has named. */
-  private Map<List<String>, Queue<String>> setsOfOtherNames(List<Made> all) {
-    Set<String> keys = all.stream().map(Made::key).collect(Collectors.toSet());
-    return all.stream()
-        .map(Made::namespace)
-        .distinct()
-        .flatMap(namespace -> oursIn(namespace, Translation.INLINE))
-        .filter(one -> !keys.contains(key(one)))
-        .collect(
-            Collectors.groupingBy(
-                BindyBridge::entry,
-                Collectors.mapping(
-                    one -> one.getMetadata().getName(),
-                    Collectors.toCollection(PriorityQueue::new))));
-  }
-
-  private static List<String> entry(Made made) {
-    return entry(sources(made), made.manifest().get("spec")::path);
-  }
-
-  private static List<String> entry(GenericKubernetesResource ours) {
-    return entry(annotation(ours, OF).orElse(""), new Foreign(ours)::field);
-  }
-
-  private static List<String> entry(String zone, Function<String, JsonNode> spec) {
-    return List.of(zone, spec.apply("name").asText(), spec.apply("type").asText());
-  }
-
-  /** That of its cluster, on however many clusters it is now. */
-  private Made asTheZoneIsCalled(Made made) {
-    return oursIn(made.namespace(), "DNSZone")
-        .filter(one -> annotation(one, OF).equals(Optional.of(sources(made))))
-        .filter(one -> isSameZone(new Foreign(one), made.manifest().get("spec")))
-        .min(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp()))
-        .map(one -> made.called(one.getMetadata().getName()))
-        .orElse(made);
-  }
-
-  private static boolean isSameZone(Foreign there, JsonNode spec) {
-    return Stream.of("zoneName", "clusterRef", "clusterProviderRef")
-        .allMatch(field -> there.field(field).asText().equals(spec.path(field).asText()));
-  }
-
-  private static String sources(Made made) {
+  static String sources(Made made) {
     return made.sources().stream()
         .map(one -> source(one.kind(), one.name()))
         .sorted()
@@ -582,7 +493,7 @@ public final class BindyBridge implements AutoCloseable {
         .anyMatch(one -> one.field("clusterRef").asText().equals(cluster));
   }
 
-  private static Optional<String> annotation(GenericKubernetesResource ours, String name) {
+  static Optional<String> annotation(GenericKubernetesResource ours, String name) {
     return Optional.ofNullable(ours.getMetadata().getAnnotations()).map(all -> all.get(name));
   }
 
@@ -598,7 +509,7 @@ public final class BindyBridge implements AutoCloseable {
         .anyMatch(one -> sources.contains(source(one.getKind(), one.getMetadata().getName())));
   }
 
-  private static String source(String kind, String name) {
+  static String source(String kind, String name) {
     return kind + "/" + name;
   }
 
@@ -622,7 +533,7 @@ public final class BindyBridge implements AutoCloseable {
                 "{\"metadata\":{\"labels\":{\"%s\":\"%s\"}}}".formatted(Translation.FROM, LEFT));
   }
 
-  private static String key(GenericKubernetesResource ours) {
+  static String key(GenericKubernetesResource ours) {
     return Translation.key(
         ours.getKind(),
         Objects.requireNonNullElse(ours.getMetadata().getNamespace(), ""),

@@ -37,7 +37,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
   static final String INLINE = "DNSRecordSet";
 
   /** Label of a record that names its zone: the zone's resource. */
-  private static final String ZONE = "zonekeeper.dev/of-zone";
+  static final String ZONE = "zonekeeper.dev/of-zone";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -76,7 +76,7 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       boolean stays =
           kind().endsWith("Record")
               && zoneNamedBy(by.getFirst()).isPresent()
-              && !manifest.at("/metadata/labels").has(ZONE)
+              && zone().isEmpty()
               && now.containsKey(ZONE);
       return stays ? Map.of(ZONE, now.get(ZONE)) : Map.of();
     }
@@ -93,6 +93,17 @@ record Translation(List<Made> made, Map<String, String> cannot) {
       } catch (IllegalArgumentException | TextParseException _) {
         return false;
       }
+    }
+
+    /** The zone that a record is put in, by the name of Bindy's resource. */
+    Optional<String> zone() {
+      return Optional.ofNullable(manifest.at("/metadata/labels").path(ZONE).textValue());
+    }
+
+    Made in(String zone) {
+      ObjectNode same = manifest.deepCopy();
+      ((ObjectNode) same.at("/metadata/labels")).put(ZONE, zone);
+      return new Made(same, by);
     }
 
     Made called(String name) {

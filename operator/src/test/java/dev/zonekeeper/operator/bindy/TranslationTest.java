@@ -7,12 +7,14 @@ import dev.zonekeeper.operator.bindy.Translation.Made;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TranslationTest {
@@ -279,6 +281,67 @@ class TranslationTest {
         .singleElement()
         .satisfies(
             made -> assertThat(made.manifest().at("/metadata/labels").toString()).contains("live"));
+  }
+
+  @Test
+  void a_record_leaves_its_zone_for_one_that_is_served_and_for_no_other() {
+    add("DNSZone", "old", "", "zoneName: a.example, clusterRef: prod");
+    add("ARecord", "www", "", "zone: a.example, name: www, ipv4Address: 192.0.2.1");
+    List<GenericKubernetesResource> there = asMade(translated().made());
+    all.removeFirst();
+    add("DNSZone", "new", "", "zoneName: a.example, clusterRef: prod");
+    GenericKubernetesResource zone = asMade(translated().made()).getLast();
+    there.add(zone);
+
+    assertThat(fittedTo(there).getFirst().zone()).contains("old");
+
+    zone.setAdditionalProperty("status", Map.of("serial", 1));
+
+    assertThat(fittedTo(there).getFirst().zone()).contains("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a b, c a b", "a b c, c", "a b, b a", "a b c, c d", "a, b c a"})
+  void an_inline_record_keeps_its_resource_wherever_it_is_in_the_list(String before, String after) {
+    List<GenericKubernetesResource> there = asMade(inline(before, List.of()));
+
+    List<Made> now = inline(after, there);
+
+    assertThat(now).extracting(Made::name).doesNotHaveDuplicates();
+    for (GenericKubernetesResource one : there) {
+      assertThat(now)
+          .filteredOn(made ->
+              made.manifest().at("/spec/values/0").asText().equals(one.get("spec", "values", 0)))
+          .allMatch(made -> made.name().equals(one.getMetadata().getName()));
+    }
+    assertThat(inline(after, asMade(now)))
+        .extracting(Made::name)
+        .hasSameElementsAs(now.stream().map(Made::name).toList());
+  }
+
+  /** What comes of a zone with a record for each of these words, all at one name. */
+  private List<Made> inline(String words, List<GenericKubernetesResource> there) {
+    all.clear();
+    String records = words.replaceAll("(\\w+)", "{name: www, type: TXT, values: [$1]},");
+    add("DNSZone", "z", "", "records: [%s]".formatted(records));
+    return fittedTo(there);
+  }
+
+  private List<Made> fittedTo(List<GenericKubernetesResource> there) {
+    return new Present(kind -> there.stream().filter(one -> one.getKind().equals(kind)))
+        .fit(translated().made(), new HashSet<>());
+  }
+
+  private static List<GenericKubernetesResource> asMade(List<Made> all) {
+    List<GenericKubernetesResource> there = new ArrayList<>();
+    for (Made made : all) {
+      var one =
+          Serialization.unmarshal(made.manifest().toString(), GenericKubernetesResource.class);
+      one.getMetadata().setAnnotations(Map.of(BindyBridge.OF, BindyBridge.sources(made)));
+      one.getMetadata().setCreationTimestamp("2026-01-01T00:00:00Z");
+      there.add(one);
+    }
+    return there;
   }
 
   @Test
