@@ -58,12 +58,20 @@ public record Rollout(
         _ -> true, i -> isStuck(i) || numbers().noneMatch(other -> other >= i && isReady(other)));
   }
 
-  /** That with which it goes on. */
+  /**
+   * That with which it goes on. Not while a pod passes for ready that is out of sync: that lasts
+   * for most of a minute if its node hangs, and the next one to go may be needed.
+   */
   public int next() {
     int partition = partition(set);
     if (!isObserved()) {
       return partition;
     }
+    int next = byReadiness(partition);
+    return numbers().anyMatch(i -> isReady(i) && !isInSync(i)) ? Math.max(partition, next) : next;
+  }
+
+  private int byReadiness(int partition) {
     if (numbers().anyMatch(i -> isNew(i) && !isReady(i))) {
       // Once it has mended what it may, the others are out of its reach again.
       boolean hasMoreToMend = from(partition).anyMatch(i -> !isNew(i) && !isReady(i));
@@ -94,7 +102,7 @@ public record Rollout(
       return false;
     }
     return isReady(number)
-        ? numbers().filter(this::isReady).count() == 1
+        ? numbers().noneMatch(other -> other != number && isReady(other) && isInSync(other))
         : inSync.contains(name(number));
   }
 
@@ -127,6 +135,11 @@ public record Rollout(
 
   private boolean isReady(int number) {
     return pod(number).filter(Readiness::isPodReady).isPresent();
+  }
+
+  /** Where there is no lease, readiness is all that is known. */
+  private boolean isInSync(int number) {
+    return inSync.isEmpty() || inSync.contains(name(number));
   }
 
   private Optional<Pod> pod(int number) {

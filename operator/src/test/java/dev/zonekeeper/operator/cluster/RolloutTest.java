@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pods are letters, from number 0 on: O is old and N is new, in lower case if it is not ready, and
- * a hyphen is none, and _ none for long. x is old and has not been ready for long. Number 0 is in
- * sync.
+ * a hyphen is none, and _ none for long. x is old and has not been ready for long. H and M are an
+ * old and a new one that pass for ready and are out of sync, as on a node that hangs. The other
+ * ready ones are in sync, and so is number 0.
  */
 class RolloutTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -37,7 +38,8 @@ class RolloutTest {
     "__O, pvc, 0",
     "--O, emptyDir, 3",
     "__O, emptyDir, 3",
-    "O__, emptyDir, 1"
+    "O__, emptyDir, 1",
+    "HO, emptyDir, 2"
   })
   void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
       String pods, String storage, int partition) {
@@ -74,7 +76,11 @@ class RolloutTest {
     "nOO, pvc, 0, 3",
     "noO, pvc, 3, 3",
     "NOO, pvc, 3, 2",
-    "NON, pvc, 2, 1"
+    "NON, pvc, 2, 1",
+    "OM, emptyDir, 1, 1",
+    "OOM, pvc, 2, 2",
+    "HON, pvc, 2, 2",
+    "nHO, pvc, 0, 3"
   })
   void it_goes_on_when_the_new_ones_are_ready(String pods, String storage, int now, int next) {
     assertThat(rollout(pods, storage, now, 1).next()).isEqualTo(next);
@@ -108,7 +114,12 @@ class RolloutTest {
             .filter(i -> pods.charAt(i) == '_')
             .mapToObj(i -> "demo-primary-" + i)
             .collect(Collectors.toSet());
-    return new Rollout(set, all, Set.of("demo-primary-0"), unmade, NOW);
+    Set<String> inSync =
+        IntStream.range(0, pods.length())
+            .filter(i -> "ON".indexOf(pods.charAt(i)) >= 0 || (i == 0 && pods.charAt(i) != 'H'))
+            .mapToObj(i -> "demo-primary-" + i)
+            .collect(Collectors.toSet());
+    return new Rollout(set, all, inSync, unmade, NOW);
   }
 
   private static Pod pod(int number, char letter) {
@@ -119,7 +130,7 @@ class RolloutTest {
         """
             .formatted(
                 number,
-                Character.toLowerCase(letter) == 'n' ? "new" : "old",
+                "nNM".indexOf(letter) >= 0 ? "new" : "old",
                 Character.isUpperCase(letter) ? "True" : "False",
                 NOW.minusSeconds(letter == 'x' ? 301 : 299)),
         Pod.class);
