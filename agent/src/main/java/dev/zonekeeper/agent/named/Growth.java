@@ -21,7 +21,7 @@ import org.xbill.DNS.Name;
 /**
  * Which zones may not grow now. All members hold all zones, so one client that fills its own could
  * take memory and disk from each of them at once. Before that comes to pass the largest zones take
- * no more.
+ * no more, and ever smaller ones as room gets shorter.
  */
 public final class Growth {
   private static final Logger LOG = LoggerFactory.getLogger(Growth.class);
@@ -31,6 +31,12 @@ public final class Growth {
   private static final double FULL = 1 / 2.0;
 
   private static final double TIGHT = 3 / 8.0;
+
+  /** Of the memory, too: the agent needs the rest. */
+  private static final double USED_UP = 3 / 4.0;
+
+  /** Of the largest zone; smaller ones may always grow. */
+  private static final double LEAST_PART = 1 / 100.0;
 
   private final ZoneFiles files;
   private final Supplier<Set<Name>> zones;
@@ -93,12 +99,24 @@ public final class Growth {
     long all = sizes.values().stream().mapToLong(size -> size).sum();
     // The other half is for all else that counts: logs, the change log, the quarantine.
     long left = Math.min(diskLeft.getAsLong(), diskLimit / 2 - all);
+    double ofDisk = largest > left ? (double) left / Math.max(1, largest) : 1;
+    double reserve = Math.min(ofDisk, (USED_UP - memoryTaken.getAsDouble()) / (USED_UP - FULL));
+    long most = (long) (largest * partOfTheLargest(reserve));
     full =
-        memoryTaken.getAsDouble() > FULL || largest > left
+        reserve < 1
             ? sizes.keySet().stream()
-                .filter(zone -> sizes.get(zone) >= largest / 2)
+                .filter(zone -> sizes.get(zone) >= most)
                 .collect(Collectors.toSet())
             : Set.of();
+  }
+
+  /**
+   * What a zone may have. It falls faster than the room does, or a few zones would take the rest.
+   *
+   * @param reserve the part that is left of the room that there was when it became short
+   */
+  private static double partOfTheLargest(double reserve) {
+    return Math.max(LEAST_PART, Math.pow(Math.max(0, reserve), 2) / 2);
   }
 
   /** The part of all memory that a named has, 0 to 1; 0 if it does not run. */

@@ -1,16 +1,22 @@
 package dev.zonekeeper.agent.named;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Name;
 
 class GrowthTest {
@@ -71,6 +77,33 @@ class GrowthTest {
     assertThat(mayGrow()).contains(LARGE);
     limitIs(2 * (1_100 + 999));
     assertThat(mayGrow()).containsExactly(SMALL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twentyZonesThatEachTakeWhatTheyMayLeaveRoomForASmallOne(boolean isMemory)
+      throws IOException {
+    int all = 100_000;
+    Set<Name> zones = new HashSet<>(Set.of(SMALL));
+    LongSupplier taken = () -> zones.stream().mapToLong(files::size).sum();
+    growth =
+        new Growth(
+            files,
+            () -> zones,
+            () -> isMemory ? (double) taken.getAsLong() / all : 0,
+            () -> isMemory ? Long.MAX_VALUE : all - taken.getAsLong(),
+            Long.MAX_VALUE);
+
+    for (int i = 0; i < 20; i++) {
+      Name zone = Name.fromString("zone-" + i + ".");
+      zones.add(zone);
+      for (growth.look(); !growth.isFull(zone); growth.look()) {
+        Files.write(files.file(zone), new byte[250], CREATE, APPEND);
+      }
+    }
+
+    assertThat(taken.getAsLong()).isLessThan(isMemory ? all * 4 / 5 : all * 49 / 50);
+    assertThat(growth.isFull(SMALL)).isFalse();
   }
 
   private Set<Name> mayGrow() {
