@@ -171,6 +171,24 @@ class DeclaredClustersTest {
     setFinalizers("left", "null");
   }
 
+  /** So is one of a namespace that this operator does not look after. */
+  @Test
+  void no_tenant_gets_a_zone_within_one_whose_resource_is_not_to_be_seen() {
+    operator.apply(zone("unseen", ""));
+    operator.awaitReason("DNSZone", "unseen", "Served");
+    operator.stop();
+    setFinalizers("unseen", "null");
+    operator.delete("DNSZone", "unseen");
+    operator.start();
+
+    operator.applyIn(
+        null, manifest("ClusterBind9Provider", "unseen", "namespace: clusters, clusterRef: demo"));
+    operator.apply(
+        manifest("DNSZone", "mail", "zoneName: mail.unseen.example, clusterProviderRef: unseen"));
+
+    operator.awaitReason("DNSZone", "mail", "ZoneTaken");
+  }
+
   private void setFinalizers(String zone, String json) {
     var _ =
         operator

@@ -221,10 +221,11 @@ final class Clusters {
       case NOBODY -> {
         NameServer server = NameServer.service(updates(place), Optional.empty());
         if (!Tenancy.isGivenAlone(zone, name, resources)) {
-          if (isAllSeen
-              && cluster.idsAbove(name).stream().anyMatch(above -> !isLetIn(above, place))) {
+          if (cluster.idsAbove(name).stream().anyMatch(above -> !isLetIn(above, place))) {
             throw new NotReady(
-                "ZoneTaken", "it lies within the zone of a resource that is gone", SOON);
+                "ZoneTaken",
+                "it lies within the zone of a resource that is gone, or in a namespace that this operator does not look after",
+                SOON);
           }
           LeftOver.checkNoneAbove(name, cluster.zones(), server);
         }
