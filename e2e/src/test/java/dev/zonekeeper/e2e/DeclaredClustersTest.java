@@ -131,6 +131,15 @@ class DeclaredClustersTest {
     operator.awaitReason("DNSZone", "odd", "Served");
   }
 
+  @Test
+  void an_address_that_only_some_machines_can_read_does_not_get_into_the_list_of_all_zones() {
+    operator.apply(zone("scoped", "alsoNotify: ['[fe80::1%1]:53']"));
+
+    operator.awaitReason("DNSZone", "scoped", "Invalid");
+    assertThat(operator.message("DNSZone", "scoped"))
+        .contains("alsoNotify", "without an interface");
+  }
+
   /** As a prune does it: each by a request of its own, and each is looked at by itself. */
   @Test
   void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records_and_names() {

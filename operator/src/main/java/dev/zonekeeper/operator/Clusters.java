@@ -648,9 +648,18 @@ final class Clusters {
     try {
       return zone.alsoNotify() == null
           ? List.of()
-          : zone.alsoNotify().stream().map(Addresses::parse).toList();
+          : zone.alsoNotify().stream().map(Clusters::anywhere).toList();
     } catch (IllegalArgumentException wrong) {
       throw new NotReady("Invalid", "alsoNotify: " + wrong.getMessage());
     }
+  }
+
+  /** A pod that lacks the interface could not read the list that all zones are in. */
+  private static InetSocketAddress anywhere(String address) {
+    if (address.contains("%")) {
+      throw new IllegalArgumentException(
+          "expected an address without an interface, found \"%s\"".formatted(address));
+    }
+    return Addresses.parse(address);
   }
 }
