@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -21,7 +20,8 @@ import org.xbill.DNS.Name;
 /**
  * Which zones may not grow now. All members hold all zones, so one client that fills its own could
  * take memory and disk from each of them at once. Before that comes to pass the largest zones take
- * no more, and ever smaller ones as room gets shorter.
+ * no more, and ever smaller ones as room gets shorter. In the end none does: that can be undone by
+ * deleting, and a named that is killed whenever it has loaded cannot.
  */
 public final class Growth {
   private static final Logger LOG = LoggerFactory.getLogger(Growth.class);
@@ -32,24 +32,42 @@ public final class Growth {
 
   private static final double TIGHT = 3 / 8.0;
 
-  /** Of the memory, too: the agent needs the rest. */
-  private static final double USED_UP = 3 / 4.0;
+  /** The part of the memory that named and the agent together must not pass. */
+  private static final double USED_UP = 7 / 8.0;
 
-  /** Of the largest zone; smaller ones may always grow. */
+  /** Of the memory above {@link #FULL}, where the agent has more than its share. */
+  private static final double LEAST_RESERVE = 1 / 16.0;
+
+  /** The part of the zones' disk below which it is short, however small they are. */
+  private static final double SHORT = 1 / 8.0;
+
+  /** The part of the room at which a disk is short that is not for zones. */
+  private static final double NOT_FOR_ZONES = 1 / 4.0;
+
+  /** Of the largest zone; smaller ones may grow while there is any reserve. */
   private static final double LEAST_PART = 1 / 100.0;
+
+  /** Bytes for small zones when there is none: named has more for a moment after a takeover. */
+  private static final long GRACE = 1 << 20;
 
   private final ZoneFiles files;
   private final Supplier<Set<Name>> zones;
   private final DoubleSupplier memoryTaken;
+  private final DoubleSupplier memoryOfAgent;
   private final LongSupplier diskLeft;
   private final long diskLimit;
   private volatile Set<Name> full = Set.of();
+  private volatile boolean areAllFull;
+
+  /** The bytes of all zones when there last was a reserve, or less if they were less since. */
+  private long allThatFit = Long.MAX_VALUE;
 
   /**
    * Makes it.
    *
    * @param zones those that there are
    * @param memoryTaken the part of all that named has, 0 to 1
+   * @param memoryOfAgent the same of this process
    * @param diskLeft in bytes
    * @param diskLimit bytes that the member must never have, whatever the disk has left
    */
@@ -57,11 +75,13 @@ public final class Growth {
       ZoneFiles files,
       Supplier<Set<Name>> zones,
       DoubleSupplier memoryTaken,
+      DoubleSupplier memoryOfAgent,
       LongSupplier diskLeft,
       long diskLimit) {
     this.files = files;
     this.zones = zones;
     this.memoryTaken = memoryTaken;
+    this.memoryOfAgent = memoryOfAgent;
     this.diskLeft = diskLeft;
     this.diskLimit = diskLimit;
   }
@@ -74,12 +94,18 @@ public final class Growth {
    */
   public static Growth of(
       NameServer server, ZoneFiles files, Path data, long diskLimit, Supplier<Set<Name>> zones) {
-    return new Growth(files, zones, () -> memoryTaken(server), () -> left(data), diskLimit);
+    return new Growth(
+        files,
+        zones,
+        () -> memoryTaken(server),
+        () -> memoryOf(ProcessHandle.current().pid()),
+        () -> left(data),
+        diskLimit);
   }
 
   /** Whether the zone may take no more records now. */
   public boolean isFull(Name zone) {
-    return full.contains(zone);
+    return areAllFull || full.contains(zone);
   }
 
   /** Whether named is near to having so much memory that zones are full. */
@@ -99,8 +125,7 @@ public final class Growth {
     long all = sizes.values().stream().mapToLong(size -> size).sum();
     // The other half is for all else that counts: logs, the change log, the quarantine.
     long left = Math.min(diskLeft.getAsLong(), diskLimit / 2 - all);
-    double ofDisk = largest > left ? (double) left / Math.max(1, largest) : 1;
-    double reserve = Math.min(ofDisk, (USED_UP - memoryTaken.getAsDouble()) / (USED_UP - FULL));
+    double reserve = Math.min(reserveOfDisk(left, largest, all), reserveOfMemory());
     long most = (long) (largest * partOfTheLargest(reserve));
     full =
         reserve < 1
@@ -108,6 +133,24 @@ public final class Growth {
                 .filter(zone -> sizes.get(zone) >= most)
                 .collect(Collectors.toSet())
             : Set.of();
+    allThatFit = reserve > 0 ? all : Math.min(allThatFit, all);
+    boolean isUsedUp = all - allThatFit > GRACE;
+    if (isUsedUp && !areAllFull) {
+      LOG.error("disk or memory are used up: no zone takes more records until some are deleted");
+    }
+    areAllFull = isUsedUp;
+  }
+
+  /** 1 or more: it is not short. 0 or less: it is used up. The largest zone is written anew. */
+  private static double reserveOfDisk(long left, long largest, long all) {
+    double wanted = Math.max(Math.max(1, largest), SHORT * ((double) all + left));
+    return (left / wanted - NOT_FOR_ZONES) / (1 - NOT_FOR_ZONES);
+  }
+
+  /** As of the disk. */
+  private double reserveOfMemory() {
+    double whole = Math.max(LEAST_RESERVE, USED_UP - FULL - memoryOfAgent.getAsDouble());
+    return 1 - (memoryTaken.getAsDouble() - FULL) / whole;
   }
 
   /**
@@ -121,10 +164,12 @@ public final class Growth {
 
   /** The part of all memory that a named has, 0 to 1; 0 if it does not run. */
   public static double memoryTaken(NameServer server) {
-    OptionalLong pid = server.pid();
+    return server.pid().stream().mapToDouble(Growth::memoryOf).sum();
+  }
+
+  private static double memoryOf(long pid) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
-            && pid.isPresent()
-        ? (double) resident(pid.getAsLong()) / machine.getTotalMemorySize() // or the container's
+        ? (double) resident(pid) / machine.getTotalMemorySize() // or the container's
         : 0;
   }
 

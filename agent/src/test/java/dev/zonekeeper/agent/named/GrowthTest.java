@@ -23,6 +23,11 @@ class GrowthTest {
   private static final Name LARGE = Name.fromConstantString("large.example.");
   private static final Name SMALL = Name.fromConstantString("small.example.");
 
+  private static final int MIB = 1 << 20;
+
+  /** Its part of the memory. */
+  private static final double AGENT = 1 / 4.0;
+
   @TempDir Path folder;
   private double memoryTaken;
   private long diskLeft = 1_000_000;
@@ -41,7 +46,13 @@ class GrowthTest {
 
   private void limitIs(long bytes) {
     growth =
-        new Growth(files, () -> Set.of(LARGE, SMALL), () -> memoryTaken, () -> diskLeft, bytes);
+        new Growth(
+            files,
+            () -> Set.of(LARGE, SMALL),
+            () -> memoryTaken,
+            () -> AGENT,
+            () -> diskLeft,
+            bytes);
   }
 
   @Test
@@ -91,6 +102,7 @@ class GrowthTest {
             files,
             () -> zones,
             () -> isMemory ? (double) taken.getAsLong() / all : 0,
+            () -> AGENT,
             () -> isMemory ? Long.MAX_VALUE : all - taken.getAsLong(),
             Long.MAX_VALUE);
 
@@ -102,8 +114,45 @@ class GrowthTest {
       }
     }
 
-    assertThat(taken.getAsLong()).isLessThan(isMemory ? all * 4 / 5 : all * 49 / 50);
+    assertThat(taken.getAsLong()).isLessThan(isMemory ? all * 3 / 4 : all * 9 / 10);
     assertThat(growth.isFull(SMALL)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void inTheEndNoZoneGrowsNotEvenANewOneUntilSomethingIsDeleted(boolean isMemory)
+      throws IOException {
+    Name unseen = Name.fromString("new.example.");
+    Files.write(files.file(LARGE), new byte[2 * MIB]);
+    memoryTaken = isMemory ? 0.63 : 0;
+    diskLeft = isMemory ? Long.MAX_VALUE : MIB / 4;
+    assertThat(mayGrow()).as("it may be for a moment").containsExactly(SMALL);
+
+    Files.write(files.file(LARGE), new byte[4 * MIB]);
+
+    assertThat(mayGrow()).isEmpty();
+    assertThat(growth.isFull(unseen)).isTrue();
+
+    Files.write(files.file(LARGE), new byte[2 * MIB]);
+
+    assertThat(mayGrow()).containsExactly(SMALL);
+    assertThat(growth.isFull(unseen)).isFalse();
+  }
+
+  @Test
+  void aDiskIsShortBeforeItIsFullAlsoIfAllZonesAreSmall() throws IOException {
+    Set<Name> zones = new HashSet<>();
+    for (int i = 0; i < 100; i++) {
+      zones.add(Name.fromString("zone-" + i + "."));
+    }
+    for (Name zone : zones) {
+      Files.write(files.file(zone), new byte[100]);
+    }
+    growth = new Growth(files, () -> zones, () -> 0, () -> AGENT, () -> 1_000, Long.MAX_VALUE);
+
+    growth.look();
+
+    assertThat(zones).allMatch(growth::isFull);
   }
 
   private Set<Name> mayGrow() {
