@@ -11,6 +11,7 @@ import dev.zonekeeper.operator.cluster.ClusterObjects;
 import dev.zonekeeper.operator.cluster.ClusterPlan;
 import dev.zonekeeper.operator.cluster.ClusterPlan.Kind;
 import dev.zonekeeper.operator.cluster.OptionCheck;
+import dev.zonekeeper.operator.cluster.Relapses;
 import dev.zonekeeper.operator.cluster.Rollout;
 import dev.zonekeeper.operator.resource.Bind9Cluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -61,6 +62,7 @@ final class ClusterUpkeep {
   private final Events events;
   private final Map<String, Applied> applied = new ConcurrentHashMap<>();
   private final Absences absences = new Absences();
+  private final Relapses relapses = new Relapses();
 
   private record Applied(Long generation, long at) {}
 
@@ -257,7 +259,9 @@ final class ClusterUpkeep {
     }
     pods.forEach(pod -> missing.remove(pod.getMetadata().getName()));
     Instant now = Instant.now();
-    return new Rollout(set, pods, inSync, absences.lasting(key(plan), missing, now), now);
+    Set<String> hopeless = new HashSet<>(absences.lasting(key(plan), missing, now));
+    hopeless.addAll(names(pods, pod -> relapses.isStuck(pod, now)));
+    return new Rollout(set, pods, inSync, hopeless, now);
   }
 
   private static String key(ClusterPlan plan) {
@@ -443,7 +447,8 @@ final class ClusterUpkeep {
     Set<String> stuck =
         pods(plan)
             .filter(pod -> pod.getMetadata().getName().startsWith(plan.name(Kind.PRIMARY) + "-"))
-            .filter(pod -> Rollout.isStuck(pod, Instant.now()))
+            .filter(
+                pod -> relapses.isStuck(pod, Instant.now()) || Rollout.isStuck(pod, Instant.now()))
             .map(pod -> pod.getMetadata().getName())
             .collect(Collectors.toSet());
     int inSync = lease.inSync().size();

@@ -143,7 +143,7 @@ public final class Growth {
 
   /** 1 or more: it is not short. 0 or less: it is used up. The largest zone is written anew. */
   private static double reserveOfDisk(long left, long largest, long all) {
-    double wanted = Math.max(Math.max(1, largest), SHORT * ((double) all + left));
+    double wanted = Math.max((double) Math.max(1, largest), SHORT * ((double) all + left));
     return (left / wanted - NOT_FOR_ZONES) / (1 - NOT_FOR_ZONES);
   }
 

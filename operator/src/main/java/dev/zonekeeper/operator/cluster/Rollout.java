@@ -24,13 +24,14 @@ import java.util.stream.IntStream;
  * @param set as it is, or for {@link #first} as it is going to be
  * @param pods those of the cluster
  * @param inSync the names of the members that have all data
- * @param unmade the names of the pods that Kubernetes cannot make; below the partition it tries
- *     with the old template for ever
+ * @param hopeless the names of the pods that are stuck though they do not say so: {@link Relapses},
+ *     and those that Kubernetes cannot make; below the partition it tries with the old template for
+ *     ever
  */
 public record Rollout(
-    StatefulSet set, List<Pod> pods, Set<String> inSync, Set<String> unmade, Instant now) {
+    StatefulSet set, List<Pod> pods, Set<String> inSync, Set<String> hopeless, Instant now) {
   private static final String REVISION = "controller-revision-hash";
-  private static final Duration STUCK = Duration.ofMinutes(5);
+  static final Duration STUCK = Duration.ofMinutes(5);
 
   /** The number of the first pod that may be replaced now; 0: all. */
   public static int partition(StatefulSet set) {
@@ -129,7 +130,7 @@ public record Rollout(
   }
 
   private boolean isStuck(int number) {
-    return unmade.contains(name(number))
+    return hopeless.contains(name(number))
         || pod(number).filter(pod -> isStuck(pod, now)).isPresent();
   }
 
