@@ -52,6 +52,8 @@ make_cgroups() {
       done
     done
   done
+  # Else all pods together get as much of a busy processor as one process of a test beside them.
+  [ ! -w "$cgroups/cpu/zonekeeper/cpu.shares" ] || echo 4096 >"$cgroups/cpu/zonekeeper/cpu.shares"
   mkdir -p "$freezer/a/system" "$freezer/b/system"
 }
 
