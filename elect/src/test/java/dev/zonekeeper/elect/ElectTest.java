@@ -105,7 +105,8 @@ class ElectTest {
 
   @Test
   void who_is_told_to_end_ends_its_program_first_and_the_next_one_leads() throws Exception {
-    Replica a = start("a");
+    // Where the lease is about to run out the program is killed, and not told: so it is a long one.
+    Replica a = start("a", "--lease-duration=40", "--renew-deadline=20", "--retry-period=0.5");
     awaitStory("a leads 2");
     String http = freeAddress();
     start("b", "--http", http);
