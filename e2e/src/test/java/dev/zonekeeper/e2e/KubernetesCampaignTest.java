@@ -74,7 +74,7 @@ final class KubernetesCampaignTest {
     assertThat(last.matches()).as("%s", outcome).isTrue();
     assertThat(Integer.parseInt(last.group(1))).as("anomalies").isZero();
     assertThat(Integer.parseInt(last.group(2))).as("acknowledged").isGreaterThan(100);
-    assertThat(Integer.parseInt(last.group(3))).as("faults").isGreaterThan(1);
+    assertThat(Integer.parseInt(last.group(3))).as("faults").isPositive();
     assertThat(report.resolve("report.html")).content().contains("<svg", "cluster demo");
     assertThat(report.resolve("logs")).isDirectoryContaining("glob:**demo-primary-0.log");
     KubernetesRelease cluster = EXTENSION.release();

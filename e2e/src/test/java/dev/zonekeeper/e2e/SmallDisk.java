@@ -1,5 +1,7 @@
 package dev.zonekeeper.e2e;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -59,7 +61,7 @@ final class SmallDisk implements AutoCloseable {
   /** Until not one byte more fits. */
   void fill() {
     byte[] zeros = new byte[CHUNK];
-    try (OutputStream out = Files.newOutputStream(filler())) {
+    try (OutputStream out = Files.newOutputStream(filler(), CREATE, APPEND)) {
       for (int size = CHUNK; size > 0; ) {
         size = writes(out, size == CHUNK ? zeros : Arrays.copyOf(zeros, size)) ? size : size / 2;
       }
@@ -88,10 +90,12 @@ final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Whoever puts a new file in the place of an old one makes room for one more. */
+  /** A member makes room: it deletes removed zones, and puts new files in the place of old ones. */
   void stayFull() {
     if (Files.isDirectory(filler())) {
       useUpFiles();
+    } else {
+      fill();
     }
   }
 
