@@ -213,7 +213,8 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             parts.files(),
             parts.settings().data(),
             parts.diskLimit(),
-            named::zones);
+            named::zones,
+            () -> parts.cluster().current().zones());
     this.forQueries = toNamed(DnsPool.Limits.NAMED);
     this.deletedNames = deletedNames();
     this.gateway =

@@ -148,7 +148,8 @@ final class FileChange {
 
   private static ClusterFile.Zone without(Path seed, ClusterFile.Zone zone) {
     return zone.seed().equals(Optional.of(seed))
-        ? new ClusterFile.Zone(zone.id(), zone.name(), Optional.empty(), zone.notifyTargets())
+        ? new ClusterFile.Zone(
+            zone.id(), zone.name(), Optional.empty(), zone.notifyTargets(), zone.owner())
         : zone;
   }
 

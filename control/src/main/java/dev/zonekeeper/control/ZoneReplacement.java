@@ -61,7 +61,8 @@ public final class ZoneReplacement {
       Files.deleteIfExists(checked);
     }
     ClusterFile.Zone after =
-        new ClusterFile.Zone(Optional.of(id), zone, Optional.of(seed), before.notifyTargets());
+        new ClusterFile.Zone(
+            Optional.of(id), zone, Optional.of(seed), before.notifyTargets(), before.owner());
     change.make(
         cluster -> {
           if (!cluster.zones().contains(before)) {

@@ -316,6 +316,15 @@ class DeclaredKeysTest {
     }
   }
 
+  @Test
+  void members_are_told_whose_a_zone_is() {
+    awaitAdding(key("owning", "grants: [{zoneRef: example}]"), "owning", DONE);
+
+    JsonNode list = operator.getIn("keys", "v1", "ConfigMap", "demo-added");
+
+    assertThat(list.at("/data/owners").asText()).startsWith("keys ").contains(" " + ZONE + ".");
+  }
+
   /** As with a snapshot of etcd. It even says that a zone of this name and id was removed. */
   @Test
   void an_older_list_of_what_was_added_empties_no_zone() {
@@ -387,7 +396,8 @@ class DeclaredKeysTest {
     try (Api asCommand = Api.of(operator.client().getConfiguration(), SOON)) {
       new ClusterWishes(asCommand, "keys", "demo", List::of, List::of, () -> {})
           .ownZone(
-              new ClusterWishes.Wanted(Name.fromString("corp.example."), "by-hand", List.of()));
+              new ClusterWishes.Wanted(
+                  Name.fromString("corp.example."), "by-hand", "dns", List.of()));
     } finally {
       operator.start();
     }
@@ -415,7 +425,7 @@ class DeclaredKeysTest {
     operator.stop();
     try (Api asBefore = Api.of(operator.client().getConfiguration(), SOON)) {
       var wishes = new ClusterWishes(asBefore, "keys", "demo", List::of, List::of, () -> {});
-      wishes.zone(new ClusterWishes.Wanted(ClusterFile.domain(zone), id, List.of()));
+      wishes.zone(new ClusterWishes.Wanted(ClusterFile.domain(zone), id, "dns", List.of()));
       wishes.clientKey(
           left, List.of(new ClusterFile.Grant(ClusterFile.domain(zone), "zonesub ANY")), false);
     } finally {

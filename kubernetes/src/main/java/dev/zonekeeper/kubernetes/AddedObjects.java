@@ -186,7 +186,8 @@ public final class AddedObjects {
     String text = data.get(ClusterVolumes.ADDITIONS);
     if (text != null) {
       renewals = new Renewals();
-      return Additions.of(file, text.getBytes(UTF_8));
+      return Additions.of(file, text.getBytes(UTF_8))
+          .withOwners(data.getOrDefault(Additions.OWNERS, ""));
     }
     return remembered.isPresent()
         ? ifMembersDoNotFillIt(remembered.get().get())
@@ -215,6 +216,10 @@ public final class AddedObjects {
     if (!notes.isEmpty()) {
       data.put(Removals.FILE, notes);
     }
+    String owners = next.owners();
+    if (!owners.isEmpty()) {
+      data.put(Additions.OWNERS, owners);
+    }
     for (ClusterFile.Zone zone : next.zones()) {
       String seed = zone.seed().map(file -> file.getFileName().toString()).orElse("");
       Path kept = ClusterVolumes.additions(folder).resolveSibling(seed);
@@ -227,6 +232,9 @@ public final class AddedObjects {
     }
     long bytes = data.values().stream().mapToLong(text -> text.getBytes(UTF_8).length).sum();
     if (bytes > MOST_BYTES) {
+      if (data.get(ClusterVolumes.ADDITIONS).equals(now.get(ClusterVolumes.ADDITIONS))) {
+        return now; // filled by a version that knew no owners: its zones go on without
+      }
       throw new ConfigException(
           ("ConfigMap %s would have %d KiB, and Kubernetes allows %d: all zone files that zones were"
                   + " added with must fit; begin with a smaller one and add the rest with updates")

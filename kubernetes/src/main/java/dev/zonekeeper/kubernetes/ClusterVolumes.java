@@ -182,7 +182,7 @@ final class ClusterVolumes {
     Path notes = additions(folder).resolveSibling(Removals.FILE);
     return new ConfigWatch<>(
         clusterFile(folder),
-        List.of(additions(folder), addedKeys(folder)),
+        List.of(additions(folder), notes.resolveSibling(Additions.OWNERS), addedKeys(folder)),
         file -> {
           Additions added = Additions.load(additions(folder));
           ClusterOutline outline =

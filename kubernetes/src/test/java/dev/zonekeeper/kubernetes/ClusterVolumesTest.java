@@ -240,7 +240,13 @@ class ClusterVolumesTest {
                 "uid-3",
                 additions.isEmpty()
                     ? Map.of()
-                    : Map.of("additions.json", additions, "example.org.1.zone", "the seed")),
+                    : Map.of(
+                        "additions.json",
+                        additions,
+                        "example.org.1.zone",
+                        "the seed",
+                        "owners",
+                        "shop example.org.")),
             new Held("uid-4", keys)));
   }
 
@@ -270,6 +276,7 @@ class ClusterVolumesTest {
     volumes.look(told(3), zoneAndKey());
     assertThat(names(volumes)).containsExactly("example.org", "demo-update", "certbot");
     assertThat(volumes.current().zones().getFirst().seed().orElseThrow()).hasContent("the seed");
+    assertThat(volumes.current().zones().getFirst().owner()).contains("shop");
 
     volumes.look(told(4), SILENCE);
     volumes.look(told(5), added("", Map.of())); // deleted, and made anew by the chart

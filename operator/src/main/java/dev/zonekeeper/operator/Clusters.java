@@ -210,6 +210,7 @@ final class Clusters {
       throws NotReady, IOException, ConfigException {
     ClusterWishes cluster = wishes(place);
     String id = id(zone);
+    String namespace = zone.getMetadata().getNamespace();
     Owner owner = cluster.owner(name, id);
     boolean wasKept = false;
     switch (owner) {
@@ -230,7 +231,7 @@ final class Clusters {
           LeftOver.checkNoneAbove(name, cluster.zones(), server);
         }
         if (leftOver.stays(zone, name, server, isGiven)) {
-          cluster.ownZone(new Wanted(name, id, notify(zone.getSpec())));
+          cluster.ownZone(new Wanted(name, id, namespace, notify(zone.getSpec())));
           owner = Owner.CLUSTER;
           wasKept = true;
         }
@@ -246,13 +247,13 @@ final class Clusters {
         && cluster.ownZones().stream().anyMatch(own -> name.subdomain(own))) {
       throw new NotReady("ZoneTaken", "it lies within a zone that the cluster has for itself");
     }
-    Wanted plain = new Wanted(name, id, notify(zone.getSpec()));
+    Wanted plain = new Wanted(name, id, namespace, notify(zone.getSpec()));
     // What is said of a zone of the cluster's own is said once, and pods come and go.
     if (owner == Owner.CLUSTER) {
       cluster.zone(plain);
     } else {
       try {
-        cluster.zone(new Wanted(name, id, told(zone, place)));
+        cluster.zone(new Wanted(name, id, namespace, told(zone, place)));
       } catch (ConfigException noRoom) {
         cluster.zone(plain); // who is not told asks by itself
       }
@@ -281,7 +282,8 @@ final class Clusters {
     boolean isItsAlone = Tenancy.isGivenAlone(zone, name, resources);
     if (isItsAlone && annotation(zone).isEmpty() && placeWas(zone).isPresent()) {
       LOG.info("{} was there for its resource: the list, or the resource, is from a backup", name);
-      cluster.ownZoneInstead(new Wanted(name, left.get(), notify(zone.getSpec())));
+      cluster.ownZoneInstead(
+          new Wanted(name, left.get(), zone.getMetadata().getNamespace(), notify(zone.getSpec())));
       return;
     }
     if (!isAllSeen) {
@@ -523,7 +525,12 @@ final class Clusters {
     for (DnsZone zone : resources.all(DnsZone.class).toList()) {
       if (placeWas(zone).filter(place::equals).isPresent()) {
         try {
-          all.add(new Wanted(ZoneClaims.name(zone), id(zone), told(zone, place)));
+          all.add(
+              new Wanted(
+                  ZoneClaims.name(zone),
+                  id(zone),
+                  zone.getMetadata().getNamespace(),
+                  told(zone, place)));
         } catch (NotReady | IllegalArgumentException neverServed) {
           LOG.debug("no zone by this resource", neverServed);
         }

@@ -91,7 +91,7 @@ public final class Gateway {
           .formatted(AddedRecords.MOST_DATA);
 
   private static final String FULL =
-      "the zone takes too much of the cluster's memory or disk: for now records can only be deleted";
+      "the zone, or its owner, takes too much of the cluster's memory or disk: for now records can only be deleted";
 
   private final Leadership leadership;
   private final Commits commits;

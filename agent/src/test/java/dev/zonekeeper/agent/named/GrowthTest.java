@@ -4,13 +4,16 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.zonekeeper.cluster.config.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,10 +28,15 @@ class GrowthTest {
 
   private static final int MIB = 1 << 20;
 
+  /** Bytes of memory or disk. */
+  private static final long ROOM = 100_000;
+
   /** Its part of the memory. */
   private static final double AGENT = 1 / 4.0;
 
   @TempDir Path folder;
+  private final Set<Name> zones = new HashSet<>(Set.of(SMALL));
+  private final List<ClusterFile.Zone> wished = new ArrayList<>();
   private double memoryTaken;
   private long diskLeft = 1_000_000;
   private ZoneFiles files;
@@ -49,6 +57,7 @@ class GrowthTest {
         new Growth(
             files,
             () -> Set.of(LARGE, SMALL),
+            () -> wished,
             () -> memoryTaken,
             () -> AGENT,
             () -> diskLeft,
@@ -62,17 +71,18 @@ class GrowthTest {
 
   @Test
   void theLargestMayNotWhenNamedHasTakenMuchOfTheMemory() {
-    memoryTaken = 0.51;
+    memoryTaken = 0.44;
     assertThat(mayGrow()).containsExactly(SMALL);
-    memoryTaken = 0.49;
+    memoryTaken = 0.42;
     assertThat(mayGrow()).contains(LARGE);
   }
 
   @Test
   void memoryIsTightWellBeforeThat() {
-    memoryTaken = 0.37;
+    growth.look();
+    memoryTaken = 0.32;
     assertThat(growth.isMemoryTight()).isFalse();
-    memoryTaken = 0.38;
+    memoryTaken = 0.33;
     assertThat(growth.isMemoryTight()).isTrue();
   }
 
@@ -94,28 +104,82 @@ class GrowthTest {
   @ValueSource(booleans = {false, true})
   void twentyZonesThatEachTakeWhatTheyMayLeaveRoomForASmallOne(boolean isMemory)
       throws IOException {
-    int all = 100_000;
-    Set<Name> zones = new HashSet<>(Set.of(SMALL));
-    LongSupplier taken = () -> zones.stream().mapToLong(files::size).sum();
+    roomIsShort(isMemory);
+
+    fill(20, Optional.empty());
+
+    assertThat(taken()).isLessThan(isMemory ? ROOM * 3 / 5 : ROOM * 9 / 10);
+    assertThat(growth.isFull(SMALL)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anyNumberOfZonesOfOneOwnerLeaveRoomForOthersAndForNamedToStart(boolean isMemory)
+      throws IOException {
+    roomIsShort(isMemory);
+    wish("small.example.", Optional.of("shop"));
+
+    fill(200, Optional.of("greedy"));
+
+    assertThat(taken())
+        .isLessThan(isMemory ? (long) (ROOM * (1 - AGENT) * 2 / 3) : ROOM * 94 / 100);
+    assertThat(growth.isFull(wish("new.shop.", Optional.of("shop")))).isFalse();
+    assertThat(growth.isFull(wish("new.greedy.", Optional.of("greedy")))).isTrue();
+  }
+
+  @Test
+  void zonesThatAreKeptThoughNobodyWishesThemStillCountForTheirOwner() throws IOException {
+    roomIsShort(true);
+    wish("small.example.", Optional.of("shop"));
+    fill(200, Optional.of("greedy"));
+
+    wished.removeIf(zone -> !zone.name().equals(SMALL));
+    Name next = wish("next.", Optional.of("greedy"));
+    growth.look();
+
+    assertThat(growth.isFull(next)).isTrue();
+  }
+
+  @Test
+  void whereAllZonesHaveOneOwnerTheSmallOnesGoOn() {
+    wish("large.example.", Optional.of("dns"));
+    wish("small.example.", Optional.of("dns"));
+    memoryTaken = 0.474;
+
+    assertThat(mayGrow()).containsExactly(SMALL);
+  }
+
+  private void roomIsShort(boolean isMemory) {
     growth =
         new Growth(
             files,
             () -> zones,
-            () -> isMemory ? (double) taken.getAsLong() / all : 0,
+            () -> wished,
+            () -> isMemory ? (double) taken() / ROOM : 0,
             () -> AGENT,
-            () -> isMemory ? Long.MAX_VALUE : all - taken.getAsLong(),
+            () -> isMemory ? Long.MAX_VALUE : ROOM - taken(),
             Long.MAX_VALUE);
+  }
 
-    for (int i = 0; i < 20; i++) {
-      Name zone = Name.fromString("zone-" + i + ".");
-      zones.add(zone);
+  private long taken() {
+    return zones.stream().mapToLong(files::size).sum();
+  }
+
+  private Name wish(String name, Optional<String> owner) {
+    Name zone = Name.fromConstantString(name);
+    zones.add(zone);
+    wished.add(new ClusterFile.Zone(zone, Optional.empty(), List.of()).ownedBy(owner));
+    return zone;
+  }
+
+  /** One after the other takes what it may. */
+  private void fill(int howMany, Optional<String> owner) throws IOException {
+    for (int i = 0; i < howMany; i++) {
+      Name zone = wish("zone-" + i + ".", owner);
       for (growth.look(); !growth.isFull(zone); growth.look()) {
         Files.write(files.file(zone), new byte[250], CREATE, APPEND);
       }
     }
-
-    assertThat(taken.getAsLong()).isLessThan(isMemory ? all * 3 / 4 : all * 9 / 10);
-    assertThat(growth.isFull(SMALL)).isFalse();
   }
 
   @ParameterizedTest
@@ -124,7 +188,7 @@ class GrowthTest {
       throws IOException {
     Name unseen = Name.fromString("new.example.");
     Files.write(files.file(LARGE), new byte[2 * MIB]);
-    memoryTaken = isMemory ? 0.63 : 0;
+    memoryTaken = isMemory ? 0.52 : 0;
     diskLeft = isMemory ? Long.MAX_VALUE : MIB / 4;
     assertThat(mayGrow()).as("it may be for a moment").containsExactly(SMALL);
 
@@ -141,14 +205,16 @@ class GrowthTest {
 
   @Test
   void aDiskIsShortBeforeItIsFullAlsoIfAllZonesAreSmall() throws IOException {
-    Set<Name> zones = new HashSet<>();
+    zones.clear();
     for (int i = 0; i < 100; i++) {
       zones.add(Name.fromString("zone-" + i + "."));
     }
     for (Name zone : zones) {
       Files.write(files.file(zone), new byte[100]);
     }
-    growth = new Growth(files, () -> zones, () -> 0, () -> AGENT, () -> 1_000, Long.MAX_VALUE);
+    growth =
+        new Growth(
+            files, () -> zones, () -> wished, () -> 0, () -> AGENT, () -> 1_000, Long.MAX_VALUE);
 
     growth.look();
 

@@ -1,14 +1,18 @@
 package dev.zonekeeper.cluster.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
@@ -27,6 +31,12 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
 
   /** The version of the file's format that this program reads and writes. */
   public static final int VERSION = 1;
+
+  /**
+   * The file beside it that has the {@link #owners}: earlier versions refuse a list with more
+   * fields.
+   */
+  public static final String OWNERS = "owners";
 
   /** What a cluster has to which nothing was added. */
   public static final Additions NONE = new Additions(List.of(), List.of());
@@ -58,10 +68,15 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
    * @throws ConfigException a field is missing, unknown or wrong; the message names it
    */
   public static Additions load(Path file) throws IOException, ConfigException {
-    return Files.exists(file) ? of(file, Files.readAllBytes(file)) : NONE;
+    if (!Files.exists(file)) {
+      return NONE;
+    }
+    Path owners = file.resolveSibling(OWNERS);
+    return of(file, Files.readAllBytes(file))
+        .withOwners(Files.exists(owners) ? Files.readString(owners, ISO_8859_1) : "");
   }
 
-  /** The same with what the file has, or will have. */
+  /** The same with what the file has, or will have, and without owners. */
   public static Additions of(Path file, byte[] content) throws IOException, ConfigException {
     return Fields.read(
         file,
@@ -83,7 +98,8 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
   public byte[] toBytes(Path file) throws IOException {
     Path folder = file.toAbsolutePath().normalize().getParent();
     ObjectNode json = Fields.JSON.createObjectNode().put("version", VERSION);
-    ClusterFile.putZones(json, zones, folder, folder.getParent());
+    var plain = zones.stream().map(zone -> zone.ownedBy(Optional.empty())).toList();
+    ClusterFile.putZones(json, plain, folder, folder.getParent());
     var list = json.putArray("keys");
     for (Key key : keys) {
       ObjectNode entry = list.addObject().put("name", key.name.toString(true));
@@ -91,6 +107,31 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
       ClusterFile.putRights(entry, key.grants, key.transfer);
     }
     return Fields.bytes(json);
+  }
+
+  /** A line for each owner: its name, then its zones, with blanks between them. */
+  public String owners() {
+    Map<String, StringBuilder> lines = new TreeMap<>();
+    for (ClusterFile.Zone zone : zones) {
+      zone.owner()
+          .ifPresent(owner ->
+              lines.computeIfAbsent(owner, StringBuilder::new).append(' ').append(zone.name()));
+    }
+    return String.join("\n", lines.values());
+  }
+
+  /** This with what {@link #owners} has made. What is not understood is left out. */
+  public Additions withOwners(String text) {
+    Map<String, String> owners = new HashMap<>();
+    text.lines()
+        .map(line -> List.of(line.split(" ", -1)))
+        .filter(words -> ClusterFile.isName(words.getFirst()))
+        .forEach(words -> words.stream().skip(1).forEach(z -> owners.put(z, words.getFirst())));
+    return new Additions(
+        zones.stream()
+            .map(zone -> zone.ownedBy(Optional.ofNullable(owners.get(zone.name().toString()))))
+            .toList(),
+        keys);
   }
 
   /** Without the keys whose file is not there: they must not keep all else from being used. */

@@ -123,26 +123,47 @@ public record ClusterFile(
    * @param name absolute, in lower case
    * @param seed the zone file that the first leader starts from
    * @param notifyTargets foreign secondaries that are told of every commit
+   * @param owner a DNS label in lower case; zones with the same one count together when memory or
+   *     disk get short
    */
   public record Zone(
-      Optional<String> id, Name name, Optional<Path> seed, List<InetSocketAddress> notifyTargets) {
+      Optional<String> id,
+      Name name,
+      Optional<Path> seed,
+      List<InetSocketAddress> notifyTargets,
+      Optional<String> owner) {
     /** So many of its targets are notified, the first ones: each takes a socket and a thread. */
     public static final int MOST_NOTIFIED = 100;
 
     private static final Pattern ID = Pattern.compile("[a-z0-9]{1,32}");
 
-    /** Checks the id and takes a copy of the list. */
+    /** Checks id and owner, and takes a copy of the list. */
     public Zone {
       if (id.isPresent() && !ID.matcher(id.get()).matches()) {
         throw new IllegalArgumentException(
             "id: expected up to 32 lower-case letters and digits, found \"" + id.get() + "\"");
       }
+      owner.ifPresent(ClusterFile::checkedName);
       notifyTargets = List.copyOf(notifyTargets);
+    }
+
+    /** Without an owner. */
+    public Zone(
+        Optional<String> id,
+        Name name,
+        Optional<Path> seed,
+        List<InetSocketAddress> notifyTargets) {
+      this(id, name, seed, notifyTargets, Optional.empty());
     }
 
     /** Whichever zone of that name there is. */
     public Zone(Name name, Optional<Path> seed, List<InetSocketAddress> notifyTargets) {
       this(Optional.empty(), name, seed, notifyTargets);
+    }
+
+    /** This with another owner, or none. */
+    public Zone ownedBy(Optional<String> other) {
+      return new Zone(id, name, seed, notifyTargets, other);
     }
   }
 
@@ -310,13 +331,14 @@ public record ClusterFile(
   }
 
   /**
-   * A short text that is another one whenever anything but the members is: where they are is seen
-   * by each at another moment.
+   * A short text that is another one whenever anything but members and owners is: where members are
+   * is seen by each at another moment, and earlier versions know no owners.
    */
   public String digest() {
     try {
       ObjectNode json = toJson(Path.of("/"));
       json.remove("members");
+      json.withArray("zones").forEach(zone -> ((ObjectNode) zone).remove("owner"));
       return Sha256.of(Fields.bytes(json)).substring(0, 32);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -349,11 +371,15 @@ public record ClusterFile(
    * @throws IllegalArgumentException it cannot: it is no DNS label in lower case
    */
   public static String checkedName(String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!isName(name)) {
       throw new IllegalArgumentException(
           "expected a name of lower-case letters, digits and hyphens, found \"" + name + "\"");
     }
     return name;
+  }
+
+  static boolean isName(String name) {
+    return NAME.matcher(name).matches();
   }
 
   /**
@@ -408,7 +434,8 @@ public record ClusterFile(
         fields.optionalText("id"),
         fields.domain("name"),
         fields.optionalPath("seed"),
-        fields.texts("notify", Addresses::parse));
+        fields.texts("notify", Addresses::parse),
+        fields.optionalText("owner"));
   }
 
   private static Key readKey(Fields fields) throws ConfigException {
@@ -465,6 +492,7 @@ public record ClusterFile(
       ObjectNode entry = list.addObject().put("name", zone.name().toString(true));
       zone.id().ifPresent(id -> entry.put("id", id));
       zone.seed().ifPresent(seed -> entry.put("seed", Fields.written(seed, folder, root)));
+      zone.owner().ifPresent(owner -> entry.put("owner", owner));
       var notify = entry.putArray("notify");
       zone.notifyTargets().forEach(address -> notify.add(Addresses.format(address)));
     }

@@ -53,6 +53,23 @@ class AdditionsTest {
         .hasMessageContaining("at most 999 that may transfer all 1001 zones");
   }
 
+  @Test
+  void ownersAreBesideTheListWhichEarlierVersionsReadAndAgreeOn() throws Exception {
+    var plain = new Additions(List.of(zone("a\\032b", "1"), zone("c", "2")), List.of());
+    var owned =
+        new Additions(
+            plain.zones().stream().map(zone -> zone.ownedBy(Optional.of("shop"))).toList(),
+            List.of());
+    Files.createDirectories(file.getParent());
+
+    Files.write(file, owned.toBytes(file));
+    Files.writeString(file.resolveSibling(Additions.OWNERS), owned.owners() + "\nNO! c.\n\n");
+
+    assertThat(Additions.load(file)).isEqualTo(owned);
+    assertThat(file).hasBinaryContent(plain.toBytes(file));
+    assertThat(at(owned.to(chart)).digest()).isEqualTo(at(plain.to(chart)).digest());
+  }
+
   private ClusterOutline chart(String zones, String keys) throws Exception {
     String text =
         """

@@ -75,9 +75,10 @@ public final class ClusterWishes {
    * A zone that a resource asks for.
    *
    * @param id the resource's, 32 hexadecimal digits
+   * @param namespace the resource's
    * @param told foreign secondaries that hear of each change
    */
-  public record Wanted(Name zone, String id, List<InetSocketAddress> told) {}
+  public record Wanted(Name zone, String id, String namespace, List<InetSocketAddress> told) {}
 
   /** Whose a zone is. */
   public enum Owner {
@@ -122,7 +123,11 @@ public final class ClusterWishes {
 
   private ClusterFile.Zone made(Wanted wanted) {
     return new ClusterFile.Zone(
-        Optional.of(wanted.id), wanted.zone, Optional.of(objects.emptyZone()), wanted.told);
+        Optional.of(wanted.id),
+        wanted.zone,
+        Optional.of(objects.emptyZone()),
+        wanted.told,
+        Optional.of(wanted.namespace));
   }
 
   /** Whose the zone is, for a resource with this id. */
