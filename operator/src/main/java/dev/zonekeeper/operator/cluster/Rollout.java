@@ -53,8 +53,14 @@ public record Rollout(
     return !Readiness.isPodReady(pod) && Instant.parse(since).plus(STUCK).isBefore(now);
   }
 
-  /** The partition with which a change begins. It is tried on no ready pod but the last. */
+  /**
+   * The partition with which a change begins. It is tried on no ready pod but the last, and waits
+   * as {@link #next} does.
+   */
   public int first() {
+    if (isOneReadyButOutOfSync()) {
+      return set.getSpec().getReplicas();
+    }
     return upTo(
         _ -> true, i -> isStuck(i) || numbers().noneMatch(other -> other >= i && isReady(other)));
   }
@@ -69,7 +75,11 @@ public record Rollout(
       return partition;
     }
     int next = byReadiness(partition);
-    return numbers().anyMatch(i -> isReady(i) && !isInSync(i)) ? Math.max(partition, next) : next;
+    return isOneReadyButOutOfSync() ? Math.max(partition, next) : next;
+  }
+
+  private boolean isOneReadyButOutOfSync() {
+    return numbers().anyMatch(i -> isReady(i) && !isInSync(i));
   }
 
   private int byReadiness(int partition) {

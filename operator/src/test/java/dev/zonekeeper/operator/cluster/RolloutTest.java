@@ -39,7 +39,8 @@ class RolloutTest {
     "--O, emptyDir, 3",
     "__O, emptyDir, 3",
     "O__, emptyDir, 1",
-    "HO, emptyDir, 2"
+    "HO, emptyDir, 2",
+    "OMN, pvc, 3"
   })
   void a_change_begins_with_the_last_pod_and_those_that_it_may_mend(
       String pods, String storage, int partition) {
@@ -80,6 +81,8 @@ class RolloutTest {
     "OM, emptyDir, 1, 1",
     "OOM, pvc, 2, 2",
     "HON, pvc, 2, 2",
+    "OHO, pvc, 3, 3",
+    "OOO, pvc, 3, 2",
     "nHO, pvc, 0, 3"
   })
   void it_goes_on_when_the_new_ones_are_ready(String pods, String storage, int now, int next) {
