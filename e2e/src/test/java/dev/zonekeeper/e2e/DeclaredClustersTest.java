@@ -477,6 +477,23 @@ class DeclaredClustersTest {
   }
 
   @Test
+  void a_cluster_with_the_name_of_somebody_elses_lease_says_so_and_makes_nothing() {
+    operator.apply(
+        """
+        apiVersion: coordination.k8s.io/v1
+        kind: Lease
+        metadata: {name: taken}
+        spec: {holderIdentity: a-controller}
+        """,
+        manifest("Bind9Cluster", "taken", ""));
+
+    operator.awaitReason("Bind9Cluster", "taken", "Refused");
+    assertThat(operator.message("Bind9Cluster", "taken")).contains("lease", "is not readable");
+    assertThat(data("taken").isMissingNode()).isTrue();
+    operator.delete("Bind9Cluster", "taken");
+  }
+
+  @Test
   void a_release_that_begins_anew_gets_nothing_of_the_one_of_its_name_before() {
     assertThat(listOfAReleaseWith("before")).contains("before.example");
 

@@ -135,7 +135,7 @@ final class SharedObject<T extends HasMetadata> {
       return Optional.ofNullable(api.call("read " + what, get::get))
           .orElseThrow(() ->
               new IOException(
-                  "there is no %s in namespace %s; the chart of this version makes it: helm upgrade"
+                  "there is no %s in namespace %s; the operator makes it, or the chart of this version: helm upgrade"
                       .formatted(what, namespace)));
     } catch (ApiFailure failure) {
       if (failure.code() == FORBIDDEN) {

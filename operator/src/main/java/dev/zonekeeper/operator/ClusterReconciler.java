@@ -2,6 +2,7 @@ package dev.zonekeeper.operator;
 
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.kubernetes.Api;
+import dev.zonekeeper.kubernetes.ApiFailure;
 import dev.zonekeeper.kubernetes.RemoteCluster;
 import dev.zonekeeper.operator.ClusterUpkeep.Obstacle;
 import dev.zonekeeper.operator.Clusters.Place;
@@ -105,19 +106,35 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
     String name = cluster.getMetadata().getName();
     ClusterPlan plan =
         new ClusterPlan(namespace, name, spec, settings.image(), settings.namespace());
-    Optional<Lease> lease = RemoteCluster.of(api, namespace, name).lease();
+    Optional<Lease> lease;
+    try {
+      lease = RemoteCluster.of(api, namespace, name).lease();
+    } catch (ApiFailure away) {
+      throw away;
+    } catch (IOException damagedOrAnothers) {
+      Obstacle obstacle = new Obstacle("Refused", damagedOrAnothers.getMessage());
+      return status(cluster, plan, Optional.empty(), Optional.of(obstacle));
+    }
     LeaseAge age = leases.computeIfAbsent(new Place(namespace, name), _ -> new LeaseAge());
     Optional<Lease> inForce = lease.map(read -> age.inForce(read, System.nanoTime()));
     Optional<Obstacle> obstacle = upkeep.keep(cluster, plan, lease);
     tellOfAddress(new Place(namespace, name));
     clusters.look(new Place(namespace, name));
+    return status(cluster, plan, inForce, obstacle);
+  }
+
+  private UpdateControl<Bind9Cluster> status(
+      Bind9Cluster cluster,
+      ClusterPlan plan,
+      Optional<Lease> inForce,
+      Optional<Obstacle> obstacle) {
     Bind9ClusterStatus next =
         new ClusterView(
                 plan,
                 upkeep.members(plan, Kind.PRIMARY),
                 upkeep.members(plan, Kind.SECONDARY),
                 inForce,
-                zones(namespace, name))
+                zones(plan.namespace(), plan.name()))
             .status(cluster, obstacle, clock.instant());
     return statuses.next(cluster, next).rescheduleAfter(ClusterView.isReady(next) ? LOOK : SOON);
   }
