@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.named.Busy;
 import dev.zonekeeper.agent.named.ExitReason;
+import dev.zonekeeper.agent.named.Growth;
 import dev.zonekeeper.agent.named.Hang;
 import dev.zonekeeper.agent.named.LoadErrors;
 import dev.zonekeeper.agent.named.NameServer;
@@ -21,12 +22,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +62,9 @@ final class NamedKeeper implements StandbyNames.Keeper {
 
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
+  private static final Duration FREEING_LIMIT = Duration.ofSeconds(5);
+  private static final Duration FREEING_LOOK = Duration.ofMillis(20);
+
   /** What others want to know of it. */
   interface Listener {
     /** named answers, or does not any more. */
@@ -84,6 +90,7 @@ final class NamedKeeper implements StandbyNames.Keeper {
   private final MemberHome home;
   private final NamedHealth probe;
   private final SlowZones slow;
+  private final DoubleSupplier memoryLeft;
   private final Listener listener;
   private final ReentrantLock turn = new ReentrantLock();
   private volatile ZoneRole role = ZoneRole.SECONDARY;
@@ -112,17 +119,24 @@ final class NamedKeeper implements StandbyNames.Keeper {
   /** This member has the lease: all wait for its named, also while that is still a secondary. */
   private volatile boolean leads;
 
+  /**
+   * Starts nothing yet.
+   *
+   * @param memoryLeft see {@link Growth#memoryLeft}
+   */
   NamedKeeper(
       NameServer server,
       ZoneFiles files,
       MemberHome home,
       NamedHealth probe,
+      DoubleSupplier memoryLeft,
       ZonePlan first,
       Listener listener) {
     this.server = server;
     this.files = files;
     this.home = home;
     this.probe = probe;
+    this.memoryLeft = memoryLeft;
     this.slow = new SlowZones(server.tools(), files, SlowZones.ALLOWANCE);
     this.plan = first;
     this.answered = first.names();
@@ -284,9 +298,13 @@ final class NamedKeeper implements StandbyNames.Keeper {
     Duration before = processorTime();
     turn.lock();
     try (var _ = server.standstills().changeOfRole()) {
+      ZoneRole oldRole = role;
       role = newRole;
       followsSoon &= newRole == ZoneRole.PRIMARY;
       long begun = System.nanoTime();
+      if (oldRole != newRole) {
+        makeRoomToLoad(oldRole);
+      }
       errors.forget(plan.names());
       files.quarantineDamaged();
       server.apply(newRole, serving(newRole, plan));
@@ -308,6 +326,28 @@ final class NamedKeeper implements StandbyNames.Keeper {
       throw e;
     } finally {
       turn.unlock();
+    }
+  }
+
+  /**
+   * For another role named loads all zones while it still has them. Where they do not fit twice, it
+   * lets go of them first.
+   */
+  private void makeRoomToLoad(ZoneRole as) throws InterruptedException {
+    double needed = Growth.memoryTaken(server);
+    if (memoryLeft.getAsDouble() >= needed) {
+      return;
+    }
+    LOG.info("named drops its zones before it loads them again: they do not fit twice");
+    try {
+      server.apply(as, plan.serving().withZones(List.of()));
+    } catch (IOException | BadConfiguration e) {
+      LOG.warn("named keeps its zones: {}", e.getMessage());
+      return;
+    }
+    long deadline = System.nanoTime() + FREEING_LIMIT.toNanos();
+    while (memoryLeft.getAsDouble() < needed && System.nanoTime() - deadline < 0) {
+      Thread.sleep(FREEING_LOOK);
     }
   }
 

@@ -138,6 +138,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
             parts.files(),
             parts.home(),
             new NamedHealth(parts.server().address(), new SecureRandom()),
+            () -> Growth.memoryLeft(parts.server()),
             parts.plan(Catalog.EMPTY, cluster),
             new NamedKeeper.Listener() {
               @Override

@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.elect.LeaseFollower;
 import dev.zonekeeper.agent.elect.LeaseKeeper;
 import dev.zonekeeper.agent.http.StatusServer;
 import dev.zonekeeper.agent.named.BadConfiguration;
+import dev.zonekeeper.agent.named.Growth;
 import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedHealth;
 import dev.zonekeeper.agent.peer.Facts;
@@ -74,6 +75,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
             parts.files(),
             parts.home(),
             new NamedHealth(parts.server().address(), new SecureRandom()),
+            () -> Growth.memoryLeft(parts.server()),
             parts.plan(Catalog.EMPTY, parts.cluster().current()),
             member);
     this.follow =

@@ -21,12 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,7 @@ class NamedKeeperTest implements NamedKeeper.Listener {
   private MemberHome home;
   private NamedHealth probe;
   private NamedKeeper keeper;
+  private DoubleSupplier memoryLeft = () -> 1;
 
   @BeforeEach
   void open() throws Exception {
@@ -58,7 +61,15 @@ class NamedKeeperTest implements NamedKeeper.Listener {
     Serving serving =
         new Serving(fixture.members, List.of(new ZoneSpec(ZONE, List.of(), List.of())), List.of());
     ZonePlan plan = new ZonePlan(serving, Map.of(ZONE, ZoneSpec.FIRST), Map.of());
-    keeper = new NamedKeeper(server, NamedFixture.files(settings), home, probe, plan, this);
+    keeper =
+        new NamedKeeper(
+            server,
+            NamedFixture.files(settings),
+            home,
+            probe,
+            () -> memoryLeft.getAsDouble(),
+            plan,
+            this);
     keeper.start();
   }
 
@@ -84,6 +95,21 @@ class NamedKeeperTest implements NamedKeeper.Listener {
     assertThat(restarted.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(server.pid().orElseThrow()).isNotEqualTo(first);
     assertThat(server.unanswered().any()).isFalse();
+  }
+
+  @Test
+  void zonesThatDoNotFitTwiceAreDroppedBeforeTheyAreLoadedForAnotherRole() throws Exception {
+    List<Boolean> hasZone = new ArrayList<>();
+    memoryLeft =
+        () -> {
+          hasZone.add(server.has(ZONE));
+          return hasZone.getLast() ? 0 : 1;
+        };
+
+    assertThat(keeper.become(ZoneRole.PRIMARY)).isEmpty();
+
+    assertThat(hasZone).containsExactly(true, false);
+    assertThat(server.zonesReady(ZoneRole.PRIMARY, Set.of(ZONE), LIMIT)).isEmpty();
   }
 
   @Test

@@ -15,16 +15,25 @@ final class StatusTable {
 
   private StatusTable() {}
 
+  /** A member counts from when it has come into the primary set. */
+  private static String needed(ClusterStatus status) {
+    int wished = status.file().minInSync();
+    int members = status.lease().map(lease -> lease.primaries().size()).orElse(0);
+    return members == 0 || members >= wished
+        ? "at least %d needed".formatted(wished)
+        : "ONLY %d needed, not %d, until more members have caught up".formatted(members, wished);
+  }
+
   static String render(ClusterStatus status) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "Cluster %s, epoch %d, %s, in sync: %s (at least %d needed)%n"
+        "Cluster %s, epoch %d, %s, in sync: %s (%s)%n"
             .formatted(
                 status.file().name(),
                 status.epoch(),
                 status.leader().map(name -> name + " leads").orElse("nobody leads"),
                 status.stillInSync().isEmpty() ? "nobody" : String.join(" ", status.stillInSync()),
-                status.file().minInSync()));
+                needed(status)));
     text.append('\n').append(columns(members(status)));
     text.append('\n').append(columns(zones(status)));
     if (status.zones().size() > ZONES_SHOWN) {

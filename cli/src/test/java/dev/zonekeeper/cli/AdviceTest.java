@@ -129,6 +129,18 @@ class AdviceTest {
   }
 
   @Test
+  void a_cluster_that_grows_is_not_said_to_keep_more_copies_than_it_does() {
+    ClusterStatus grown = status(Set.of(), having(FIRST, Map.of()));
+    var alone = grown.lease().map(lease -> lease.withPrimaries(Set.of(FIRST.name())));
+
+    assertThat(
+            StatusTable.render(
+                new ClusterStatus(CLUSTER, Optional.empty(), alone, grown.members())))
+        .contains("ONLY 1 needed, not 2");
+    assertThat(StatusTable.render(grown)).contains("at least 2 needed");
+  }
+
+  @Test
   void who_has_another_disk_than_the_lease_names_is_not_shown_as_in_sync() {
     String table =
         StatusTable.render(

@@ -35,6 +35,8 @@ final class BackupTest {
     page.run("key add");
     page.run("zone list");
     send(new UpdateClient.Step.Delete(NAME, "A"));
+    cluster.zonekeeper("key remove", "backup").expect(0);
+    assertThat(page.run("zone list").err()).contains(ZONE + ": no new backup");
 
     page.run("zone remove");
 

@@ -44,7 +44,11 @@ final class Admission implements Crowd {
   /** As many wait as may, or one has waited for too long. */
   static final class QueueFullException extends Exception {
     QueueFullException() {
-      super(TOO_MANY);
+      this(TOO_MANY);
+    }
+
+    QueueFullException(String why) {
+      super(why);
     }
   }
 

@@ -146,6 +146,7 @@ public final class Gateway {
             new ServedZones(zones),
             forQueries,
             references,
+            isMemoryTight,
             settings,
             counters,
             nanoTime);

@@ -11,6 +11,7 @@ import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Section;
@@ -34,6 +35,7 @@ final class QueryLanes {
 
   private final Exchanger named;
   private final References references;
+  private final BooleanSupplier isMemoryTight;
   private final ServedZones zones;
   private final Commits commits;
   private final Duration timeout;
@@ -53,12 +55,14 @@ final class QueryLanes {
   QueryLanes(
       Exchanger named,
       References references,
+      BooleanSupplier isMemoryTight,
       ServedZones zones,
       Commits commits,
       GatewaySettings settings,
       LongSupplier nanoTime) {
     this.named = named;
     this.references = references;
+    this.isMemoryTight = isMemoryTight;
     this.zones = zones;
     this.commits = commits;
     this.timeout = settings.namedTimeout();
@@ -104,6 +108,9 @@ final class QueryLanes {
       Set<Name> asked = zones.askedBy(query);
       for (Name one : asked) {
         commits.failUnlessServed(one);
+      }
+      if (asked.stream().anyMatch(references::hasMuchGlue) && isMemoryTight.getAsBoolean()) {
+        throw new QueueFullException("the zone's referrals take too much memory; ask a secondary");
       }
       answer = Optional.of(references.asking(asked, named).exchange(message, timeout));
       // One that is truncated may be empty, after all the work.

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
@@ -98,6 +99,7 @@ final class QueryPath {
       ServedZones zones,
       DnsPool named,
       References references,
+      BooleanSupplier isMemoryTight,
       GatewaySettings settings,
       GatewayCounters counters,
       LongSupplier nanoTime) {
@@ -110,7 +112,8 @@ final class QueryPath {
     int waiting = settings.queue();
     long bytes = settings.queueBytes();
     int any = Integer.MAX_VALUE; // only the last step has a line that all stand in
-    this.lanes = new QueryLanes(named, references, zones, commits, settings, nanoTime);
+    this.lanes =
+        new QueryLanes(named, references, isMemoryTight, zones, commits, settings, nanoTime);
     this.ofAskersOfZones = new Shares<>(most, any, waiting, waiting, bytes);
     this.ofAskers = new Shares<>(most * 7 / 6, any, waiting, waiting, bytes);
     this.forwarded = new Shares<>(most, waiting, waiting, bytes);

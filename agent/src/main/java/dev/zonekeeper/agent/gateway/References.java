@@ -8,6 +8,7 @@ import dev.zonekeeper.dns.net.OutcomeUnknownException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,9 @@ public final class References {
   /** Names share bits: anybody may ask for any number of referrals. */
   private static final int BITS = 16_384;
 
+  /** Name servers in the referrals of a zone. named keeps some 700 bytes of glue for each. */
+  static final int MANY_SERVERS = 200;
+
   /** The serial that named has of a zone now; empty if it does not serve it. */
   @FunctionalInterface
   public interface Serial {
@@ -55,7 +59,26 @@ public final class References {
   /**
    * @param names never changed
    */
-  private record Glue(BitSet names, Age age) {}
+  private record Glue(BitSet names, Referrals referrals, Age age) {}
+
+  /**
+   * Different ones, as long as they are few.
+   *
+   * @param servers how many name servers they have together, about
+   */
+  private record Referrals(Set<Integer> digests, int servers) {
+    static final Referrals NONE = new Referrals(Set.of(), 0);
+
+    Referrals and(Set<Name> names) {
+      int digest = names.stream().mapToInt(name -> new NameKey(name).hashCode()).sum();
+      if (names.isEmpty() || servers > MANY_SERVERS || digests.contains(digest)) {
+        return this;
+      }
+      Set<Integer> more = new HashSet<>(digests);
+      more.add(digest);
+      return new Referrals(more, servers + Math.max(1, names.size() - 1));
+    }
+  }
 
   /** Anybody's update may cause one, and each may be a question to named. */
   private final Semaphore looks = new Semaphore(2);
@@ -106,20 +129,26 @@ public final class References {
   /** named has given this answer from that zone. A truncated one may be empty, also over TCP. */
   public void answered(Name zone, byte[] answer) {
     if (Replies.isTruncated(answer)) {
-      given(zone, all(), Duration.ZERO);
+      given(zone, all(), AliasedAnswer.ofReferral(answer), Duration.ZERO);
       return;
     }
     Set<Name> names = AliasedAnswer.ofReferral(answer);
     if (!names.isEmpty()) {
       BitSet bits = new BitSet();
       names.forEach(name -> bits.set(bitOf(name)));
-      given(zone, bits, Duration.ZERO);
+      given(zone, bits, names, Duration.ZERO);
     }
   }
 
   /** An answer from that zone has not come in time: it may be made after the next changes. */
   public void mayYetRefer(Name zone) {
-    given(zone, all(), LATE);
+    given(zone, all(), Set.of(), LATE);
+  }
+
+  /** Whether named keeps the glue of many referrals of that zone, until it changes. */
+  boolean hasMuchGlue(Name zone) {
+    Glue known = glue.get(zone);
+    return known != null && known.referrals.servers > MANY_SERVERS;
   }
 
   private static BitSet all() {
@@ -128,17 +157,18 @@ public final class References {
     return all;
   }
 
-  private void given(Name zone, BitSet names, Duration within) {
+  private void given(Name zone, BitSet names, Set<Name> referral, Duration within) {
     glue.compute(
         zone,
         (_, before) -> {
           long at = nanoTime.getAsLong() + within.toNanos();
           if (before == null) {
-            return new Glue(names, new Given(at));
+            return new Glue(names, Referrals.NONE.and(referral), new Given(at));
           }
           names.or(before.names);
           boolean isLater = before.age instanceof Given(long other) && other - at > 0;
-          return new Glue(names, isLater ? before.age : new Given(at));
+          return new Glue(
+              names, before.referrals.and(referral), isLater ? before.age : new Given(at));
         });
   }
 
@@ -201,7 +231,8 @@ public final class References {
     if (known == null) {
       return;
     }
-    Consumer<Age> becomes = age -> glue.replace(zone, known, new Glue(known.names, age));
+    Consumer<Age> becomes =
+        age -> glue.replace(zone, known, new Glue(known.names, known.referrals, age));
     switch (known.age) {
       case Given(long at) -> {
         if (nanoTime.getAsLong() - at >= 0) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -171,8 +170,7 @@ public final class Growth {
         Math.min(
             reserveOfDisk(left, largest, all),
             (mostMemory - memoryTaken.getAsDouble()) / (mostMemory - fullFrom));
-    full = tooLarge(sizes, largest, reserve);
-    lookAtOwners(sizes, largest, reserve / FOR_OTHERS);
+    lookAtShares(sizes, largest, reserve);
     allThatFit = reserve > 0 ? all : Math.min(allThatFit, all);
     boolean isUsedUp = all - allThatFit > GRACE;
     if (isUsedUp && !areAllFull) {
@@ -187,7 +185,7 @@ public final class Growth {
     return (left / wanted - NOT_FOR_ZONES) / (1 - NOT_FOR_ZONES);
   }
 
-  private void lookAtOwners(Map<Name, Long> sizes, long largestZone, double reserve) {
+  private void lookAtShares(Map<Name, Long> sizes, long largestZone, double reserve) {
     Map<Name, Optional<String>> now = new HashMap<>(owners);
     wished.get().forEach(zone -> now.put(zone.name(), zone.owner()));
     now.keySet().retainAll(sizes.keySet());
@@ -196,12 +194,23 @@ public final class Growth {
     now.forEach(
         (zone, owner) -> owner.ifPresent(it -> shares.merge(it, sizes.get(zone), Long::sum)));
     long largest = shares.values().stream().reduce(largestZone, Math::max);
+    // Beside an owner of many zones, the largest zone may be a small part of what is taken.
+    full =
+        sizes.keySet().stream()
+            .filter(zone -> {
+              long size = sizes.get(zone);
+              long share = now.getOrDefault(zone, Optional.empty()).map(shares::get).orElse(size);
+              return isTooLarge(size, largestZone, reserve) && isTooLarge(share, largest, reserve);
+            })
+            .collect(Collectors.toSet());
     boolean areThereOthers = Set.copyOf(now.values()).size() > 1;
-    Set<String> next = areThereOthers ? tooLarge(shares, largest, reserve) : Set.of();
-    if (!fullOwners.containsAll(next)) {
-      LOG.warn("disk or memory are short: no zone of {} takes more records", new TreeSet<>(next));
+    shares
+        .values()
+        .removeIf(share -> !areThereOthers || !isTooLarge(share, largest, reserve / FOR_OTHERS));
+    if (!fullOwners.containsAll(shares.keySet())) {
+      LOG.warn("disk or memory are short: no zone of {} takes more records", shares.keySet());
     }
-    fullOwners = next;
+    fullOwners = shares.keySet();
   }
 
   /**
@@ -209,11 +218,14 @@ public final class Growth {
    *
    * @param reserve the part that is left of the room that there was when it became short
    */
-  private static <T> Set<T> tooLarge(Map<T, Long> sizes, long largest, double reserve) {
-    long most = (long) (largest * Math.max(LEAST_PART, Math.pow(Math.max(0, reserve), 2) / 2));
-    return sizes.keySet().stream()
-        .filter(one -> reserve < 1 && sizes.get(one) >= most)
-        .collect(Collectors.toSet());
+  private static boolean isTooLarge(long size, long largest, double reserve) {
+    double part = Math.max(LEAST_PART, Math.pow(Math.max(0, reserve), 2) / 2);
+    return reserve < 1 && size >= (long) (largest * part);
+  }
+
+  /** The part of all memory that a named can have beyond what it has; negative if it has more. */
+  public static double memoryLeft(NameServer server) {
+    return USABLE - memoryOf(ProcessHandle.current().pid()) - memoryTaken(server);
   }
 
   /** The part of all memory that a named has, 0 to 1; 0 if it does not run. */

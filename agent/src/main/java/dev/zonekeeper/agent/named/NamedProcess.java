@@ -60,11 +60,13 @@ final class NamedProcess {
       int threads = Math.max(WRITERS, Runtime.getRuntime().availableProcessors());
       command.addAll(List.of("-n", Integer.toString(threads)));
     }
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(settings.workDir().toFile())
-            .redirectErrorStream(true)
-            .start();
+            .redirectErrorStream(true);
+    // Else jemalloc keeps what a thread has freed until that thread is at work again.
+    builder.environment().putIfAbsent("MALLOC_CONF", "background_thread:true,dirty_decay_ms:1000");
+    Process process = builder.start();
     process.getOutputStream().close();
     return new NamedProcess(process, log);
   }

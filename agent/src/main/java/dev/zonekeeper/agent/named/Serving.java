@@ -52,6 +52,11 @@ public record Serving(
     this(members, zones, keys, Optional.empty(), AnswerOptions.NONE);
   }
 
+  /** The same with other zones. */
+  public Serving withZones(List<ZoneSpec> others) {
+    return new Serving(members, others, keys, queryLog, options, respelled);
+  }
+
   /** The same, with the files of these zones, and of no others, named in the second way. */
   public Serving respelling(Set<Name> names) {
     return new Serving(members, zones, keys, queryLog, options, names);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +89,6 @@ public final class SlowZones {
     if (slow.isEmpty()) {
       return all;
     }
-    List<ZoneSpec> others = all.zones().stream().filter(zone -> !has(zone)).toList();
-    return new Serving(all.members(), others, all.keys(), all.queryLog(), all.options());
+    return all.withZones(all.zones().stream().filter(zone -> !has(zone)).toList());
   }
 }

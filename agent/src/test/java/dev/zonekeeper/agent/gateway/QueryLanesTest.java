@@ -16,8 +16,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 class QueryLanesTest {
@@ -29,6 +33,8 @@ class QueryLanesTest {
   private final Semaphore answers = new Semaphore(0, true);
   private volatile int records = SlowAnswers.PLAIN + 1;
   private final FakeCommits commits = new FakeCommits();
+  private final References references = new References(now::get);
+  private volatile boolean isMemoryTight;
   private final QueryLanes lanes =
       new QueryLanes(
           (query, _) -> {
@@ -37,7 +43,8 @@ class QueryLanesTest {
             Arrays.setAll(all, i -> Wire.address("ns" + i));
             return Wire.answer(query, all);
           },
-          new References(now::get),
+          references,
+          () -> isMemoryTight,
           new ServedZones(() -> Set.of(ONE, OTHER)),
           commits,
           Scene.patient(),
@@ -98,6 +105,29 @@ class QueryLanesTest {
     answers.release(before.size() + 1);
 
     assertThatThrownBy(late::get).hasCauseInstanceOf(NotCommittedException.class);
+  }
+
+  @Test
+  void whenMemoryIsTightAZoneThatHasGivenManyDifferentReferralsIsNotAsked() throws Exception {
+    answers.release(MANY);
+    isMemoryTight = true;
+    for (int i = 0; i <= References.MANY_SERVERS; i++) {
+      references.answered(ONE, referral("cut" + i, ONE));
+      references.answered(OTHER, referral("cut", OTHER));
+    }
+
+    assertThatThrownBy(ask(ONE)::get).cause().hasMessageContaining("referrals");
+    ask(ONE, Type.SOA).get();
+    ask(OTHER).get();
+    isMemoryTight = false;
+    ask(ONE).get();
+  }
+
+  private static byte[] referral(String cut, Name zone) throws Exception {
+    Message answer = new Message();
+    answer.addRecord(
+        new NSRecord(Name.fromString(cut, zone), DClass.IN, 60, zone), Section.AUTHORITY);
+    return answer.toWire();
   }
 
   /** named may answer it from the zone above, and no lane would hold it back. */

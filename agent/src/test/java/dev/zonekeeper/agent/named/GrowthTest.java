@@ -141,6 +141,19 @@ class GrowthTest {
   }
 
   @Test
+  void theLargestZoneGoesOnIfItIsLittleBesideWhatAnotherOwnerHas() throws IOException {
+    for (int i = 0; i < 200; i++) {
+      Files.write(files.file(wish("zone-" + i + ".", Optional.of("greedy"))), new byte[600]);
+    }
+    wish("large.example.", Optional.of("shop"));
+    growth = new Growth(files, () -> zones, () -> wished, () -> 0.5, () -> AGENT, () -> MIB, MIB);
+
+    growth.look();
+
+    assertThat(zones).filteredOn(zone -> !growth.isFull(zone)).containsOnly(LARGE, SMALL);
+  }
+
+  @Test
   void whereAllZonesHaveOneOwnerTheSmallOnesGoOn() {
     wish("large.example.", Optional.of("dns"));
     wish("small.example.", Optional.of("dns"));

@@ -96,7 +96,11 @@ public record Catalog(Map<Name, CatalogZone> zones, Map<Name, ZoneSerial> last) 
   public Catalog settled(long epoch) {
     Map<Name, ZoneSerial> next = new HashMap<>(last);
     in(Stage.GONE).specs().forEach(zone -> next.put(zone.zone(), zone.serials().lastIn(epoch)));
-    next.values().removeIf(serial -> ZoneSerials.Counted.PLAIN.comeAfter(serial, epoch));
+    // A serial in the upper half is behind the plain ones, but not behind what a seed may bring.
+    long first = ZoneSerial.firstOf(epoch).value();
+    next.values()
+        .removeIf(
+            serial -> serial.value() < first && ZoneSerials.Counted.PLAIN.comeAfter(serial, epoch));
     return new Catalog(in(Stage.SERVED).zones, next);
   }
 

@@ -244,6 +244,13 @@ class CatalogTest {
   }
 
   @Test
+  void notOneThatOnlyTheCircleOfSerialsPutsBehindThePlainOnes() {
+    Catalog gone = Catalog.of(List.of(zone(ORG, 45_000, Stage.GONE))).settled(EPOCH);
+
+    assertThat(gone.last()).containsKey(ORG);
+  }
+
+  @Test
   void aZoneThatWasNeverServedLeavesNothing() {
     Catalog made = Catalog.of(List.of(zone(ORG, 0, Stage.NEW)));
 
