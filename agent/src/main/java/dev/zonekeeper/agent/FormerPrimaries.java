@@ -2,6 +2,7 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.core.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Members on this machine that have been primaries, and are none by the cluster file. Without the
- * lease only their folders tell new ones that there was a cluster before them.
+ * lease only their folders tell new ones that there was a cluster before them, and old ones that it
+ * went on without them.
  */
 final class FormerPrimaries {
   private static final Logger LOG = LoggerFactory.getLogger(FormerPrimaries.class);
@@ -26,7 +28,7 @@ final class FormerPrimaries {
   }
 
   synchronized boolean exist(ClusterFile cluster) throws IOException {
-    List<String> found = Files.isDirectory(members) ? find(cluster) : List.of();
+    List<String> found = find(cluster);
     if (!found.isEmpty() && !found.equals(told)) {
       LOG.info("this member begins no new cluster: {} had one, and may have its data", found);
     }
@@ -34,7 +36,17 @@ final class FormerPrimaries {
     return !found.isEmpty();
   }
 
+  /** What they have kept. */
+  List<Memory> memories(ClusterFile cluster) throws IOException {
+    return find(cluster).stream()
+        .map(name -> MemberHome.memoryIn(members.resolve(name).resolve("data")))
+        .toList();
+  }
+
   private List<String> find(ClusterFile cluster) throws IOException {
+    if (!Files.isDirectory(members)) {
+      return List.of();
+    }
     try (Stream<Path> folders = Files.list(members)) {
       return folders
           .map(folder -> folder.getFileName().toString())

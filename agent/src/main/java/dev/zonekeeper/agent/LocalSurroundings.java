@@ -6,8 +6,12 @@ import dev.zonekeeper.cluster.config.ClusterWatch;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.cluster.lease.FileLeaseStore;
 import dev.zonekeeper.cluster.lease.LeaseStore;
+import dev.zonekeeper.core.Memory;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** Files that all members on one machine share: the cluster file and the lease. */
 public final class LocalSurroundings implements Surroundings {
@@ -15,6 +19,7 @@ public final class LocalSurroundings implements Surroundings {
 
   private final ClusterWatch cluster;
   private final FileLeaseStore lease;
+  private final Path leaseFile;
   private final FormerPrimaries former;
 
   /**
@@ -25,6 +30,7 @@ public final class LocalSurroundings implements Surroundings {
   public LocalSurroundings(AgentFile file) throws IOException, ConfigException {
     this.cluster = new ClusterWatch(file.cluster(), CLUSTER_LOOK);
     this.lease = new FileLeaseStore(file.lease());
+    this.leaseFile = file.lease();
     this.former = new FormerPrimaries(file.cluster());
   }
 
@@ -46,6 +52,11 @@ public final class LocalSurroundings implements Surroundings {
   @Override
   public boolean haveFormerPrimaries() throws IOException {
     return former.exist(cluster.current());
+  }
+
+  @Override
+  public List<Memory> memoriesOfFormerPrimaries() throws IOException {
+    return Files.exists(leaseFile) ? List.of() : former.memories(cluster.current());
   }
 
   @Override

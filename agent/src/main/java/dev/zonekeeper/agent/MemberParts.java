@@ -21,6 +21,7 @@ import dev.zonekeeper.cluster.config.Timing;
 import dev.zonekeeper.cluster.lease.LeaseStore;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
+import dev.zonekeeper.core.Memory;
 import dev.zonekeeper.core.Moment;
 import dev.zonekeeper.core.Settings;
 import dev.zonekeeper.dns.ClusterKeys;
@@ -244,6 +245,20 @@ final class MemberParts implements AutoCloseable {
   /** Whether it has no data, and knows of no lease that there ever was. */
   boolean isFresh() throws IOException {
     return home.isFresh() && !surroundings.haveFormerPrimaries();
+  }
+
+  /**
+   * The highest epoch of this cluster that a former primary has kept; 0: none. A cluster file from
+   * a backup may not name who has led last.
+   */
+  long epochOfFormerPrimaries() throws IOException {
+    Memory own = home.memory();
+    return surroundings.memoriesOfFormerPrimaries().stream()
+        .filter(_ -> own.lease().isPresent())
+        .filter(other -> !other.founders().areForeignTo(home.id().incarnation(), own.founders()))
+        .mapToLong(Memory::epoch)
+        .max()
+        .orElse(0);
   }
 
   MemberHome home() {

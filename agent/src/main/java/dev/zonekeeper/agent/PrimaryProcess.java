@@ -124,6 +124,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 MemberParts.now()),
             MemberParts::now,
             TICK);
+    election.post(new Event.HigherEpoch(parts.epochOfFormerPrimaries()));
     Late<PrimaryMember> hands = new Late<>();
     this.store =
         new SharedAccess(

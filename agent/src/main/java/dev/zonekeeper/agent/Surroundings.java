@@ -2,9 +2,11 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.cluster.config.ClusterSource;
 import dev.zonekeeper.cluster.lease.LeaseStore;
+import dev.zonekeeper.core.Memory;
 import dev.zonekeeper.dns.Copies;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,6 +43,11 @@ public interface Surroundings extends AutoCloseable {
   /** Whether they know of a former primary's data that the cluster file does not lead to. */
   default boolean haveFormerPrimaries() throws IOException {
     return false;
+  }
+
+  /** What those have kept, if there is no lease that says more. */
+  default List<Memory> memoriesOfFormerPrimaries() throws IOException {
+    return List.of();
   }
 
   /** Told what is wrong with the file of the cluster's keys, once each time; returns at once. */

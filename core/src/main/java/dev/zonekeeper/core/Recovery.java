@@ -2,6 +2,7 @@ package dev.zonekeeper.core;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,8 @@ sealed interface Recovery {
     Set<String> toBeHeard = toBeHeard(s.self, newest, claims.values());
     Set<String> missing = new TreeSet<>(toBeHeard);
     // The store's may be no older state of that one, but the lease of a cluster that runs.
-    s.outdated
-        .map(Event.SeenLease::lease)
-        .filter(there -> newest.filter(kept -> knowsNoDiskOf(kept, there)).isPresent())
+    newest
+        .flatMap(kept -> storedApartFrom(kept, s))
         .ifPresent(there ->
             there.inSyncNames().stream()
                 .filter(s.settings.wantedPrimaries()::contains)
@@ -195,6 +195,16 @@ sealed interface Recovery {
           "the disks of %s and of %s may be of two clusters of one name, whose epochs say nothing about each other; choose a member of the one that counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
               .formatted(candidates.getFirst().id().name(), stranger.get().id().name()));
     }
+    Optional<Lease> rival = storedApartFrom(newest, s).filter(it -> hasNoSuccessor(it, claims));
+    if (leader.isEmpty() && rival.isPresent()) {
+      return new Wait(
+          "%s went on to epoch %d, and %s to epoch %d, without knowing of each other; both may have acknowledged updates. Choose a member of those whose data counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
+              .formatted(
+                  newest.inSyncNames(),
+                  newest.epoch(),
+                  rival.get().inSyncNames(),
+                  rival.get().epoch()));
+    }
     List<String> silent =
         candidates.stream()
             .filter(c -> !c.healthy() || c.progress().isEmpty())
@@ -226,6 +236,27 @@ sealed interface Recovery {
         leader.isPresent()
             ? "the lease was gone, and it leads"
             : "the lease was gone; of the members in sync it holds the highest serials");
+  }
+
+  /** The older lease in the store, if nobody is in sync both by that and by the newest. */
+  private static Optional<Lease> storedApartFrom(Lease newest, Standing s) {
+    return s.outdated
+        .map(Event.SeenLease::lease)
+        .filter(there -> Collections.disjoint(there.inSync(), newest.inSync()));
+  }
+
+  /**
+   * Only who is in sync takes over. If none of them knows of a later lease, a later one that there
+   * is does not come from this: the cluster has gone two ways, and epochs do not say which counts.
+   */
+  private static boolean hasNoSuccessor(Lease lease, Map<String, Claim> claims) {
+    return lease.inSync().stream()
+        .allMatch(member ->
+            Optional.ofNullable(claims.get(member.name()))
+                .filter(claim -> claim.id().equals(member))
+                .flatMap(Claim::lastLease)
+                .filter(last -> last.epoch() <= lease.epoch())
+                .isPresent());
   }
 
   /**

@@ -391,6 +391,33 @@ class DeletedLeaseTest {
     assertThat(a.standing().why()).contains("two clusters of one name");
   }
 
+  /** The lead was forced on b, and a had gone further than anybody knew. */
+  @Test
+  void whoComesBackWithAHigherEpochDoesNotUndoWhatOthersHaveDoneMeanwhile() {
+    Founders founders = Founders.parse("0");
+    Lease ahead = lease(128).inSync(A).build().withFounders(founders);
+    Lease running = lease(110).heldBy("b").inSync(B, C).build().withFounders(founders);
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(ahead)).on(healthy(10)).sees(running);
+
+    says(says(a, claim(B, running, 5)), claim(C, running, 5));
+
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.standing().why()).contains("[a] went on to epoch 128, and [b, c] to epoch 110");
+  }
+
+  @Test
+  void butItWritesOverALeaseFromWhichItsOwnHasCome() {
+    Founders founders = Founders.parse("0");
+    Lease old = lease(3).heldBy("b").inSync(B, C).build().withFounders(founders);
+    Lease between = lease(5).heldBy("c").inSync(A, C).build().withFounders(founders);
+    Lease last = lease(7).inSync(A).build().withFounders(founders);
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(last)).on(healthy(10)).sees(old);
+
+    says(says(a, claim(B, old, 5)), claim(C, between, 5));
+
+    assertThat(a.role()).isEqualTo(new Role.Contending(false));
+  }
+
   @Test
   void oneThatWasAwayWhileAllOtherDisksWereReplacedIsKnownByItsFounders() {
     Founders founders = Founders.parse("0");

@@ -111,6 +111,33 @@ final class FormerPrimaryTest {
     }
   }
 
+  @Test
+  void nor_does_a_stale_one_lead_by_a_cluster_file_from_before_it_was_added() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      Path file = cluster.dir().resolve("cluster.json");
+      String backup = Files.readString(file);
+      leaveTheSecondAlone(cluster);
+      cluster.zonekeeper("member add").expect(0);
+      cluster.zonekeeper("switchover", "--to", "primary-2").expect(0);
+      String whole = Files.readString(file);
+      cluster.down();
+      Folders.delete(cluster.folder("primary-1").resolve("data"));
+      Files.delete(cluster.leaseFile());
+      Files.writeString(file, backup);
+
+      cluster.start("primary-0");
+      cluster.start("primary-1");
+
+      cluster.awaitStatus(
+          "it leaves the choice to a person",
+          s -> s.member("primary-0").why().contains("no member has kept that of epoch"));
+      Files.writeString(file, whole);
+      cluster.start("primary-2");
+      cluster.awaitStatus("who has all leads", s -> "primary-2".equals(s.leader()));
+    }
+  }
+
   /** Its command line does not name its folder then. */
   @Test
   void one_that_was_started_by_hand_in_its_folder_ends_when_it_is_removed() throws Exception {

@@ -112,6 +112,15 @@ public final class MemberHome implements AutoCloseable {
     }
   }
 
+  /** What another member's data folder has kept; nothing if it cannot be read. */
+  public static Memory memoryIn(Path data) {
+    try {
+      return MemberFile.of(Files.readAllBytes(data.resolve(MEMBER_FILE))).memory();
+    } catch (IOException unreadable) {
+      return Memory.NOTHING;
+    }
+  }
+
   /** Whether there had been a change log, and it was gone when this began. */
   public boolean hasLostChangeLog() {
     return hadNotes && !hadChangeLog;
