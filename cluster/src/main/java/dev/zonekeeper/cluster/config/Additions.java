@@ -115,7 +115,10 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
     for (ClusterFile.Zone zone : zones) {
       zone.owner()
           .ifPresent(owner ->
-              lines.computeIfAbsent(owner, StringBuilder::new).append(' ').append(zone.name()));
+              lines
+                  .computeIfAbsent(owner, _ -> new StringBuilder(owner))
+                  .append(' ')
+                  .append(zone.name()));
     }
     return String.join("\n", lines.values());
   }
