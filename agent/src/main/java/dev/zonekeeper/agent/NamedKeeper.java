@@ -62,8 +62,11 @@ final class NamedKeeper implements StandbyNames.Keeper {
 
   private static final Duration VERDICT_LOOK = Duration.ofMillis(200);
 
-  private static final Duration FREEING_LIMIT = Duration.ofSeconds(5);
-  private static final Duration FREEING_LOOK = Duration.ofMillis(20);
+  /** To wait where that spares a second copy of large zones: they take much longer to load. */
+  private static final Duration ROOM_LIMIT = Duration.ofSeconds(5);
+
+  private static final Duration ROOM_LOOK = Duration.ofMillis(20);
+  private static final int PROBES_TO_A_LOOK_AT_MEMORY = 8;
 
   /** What others want to know of it. */
   interface Listener {
@@ -106,6 +109,8 @@ final class NamedKeeper implements StandbyNames.Keeper {
 
   private volatile boolean healthy;
   private volatile boolean stopping;
+
+  private volatile boolean doZonesFitTwice = true;
 
   /** The last named was given up, and may have been loading a zone. */
   private volatile boolean wasAtWork;
@@ -172,10 +177,13 @@ final class NamedKeeper implements StandbyNames.Keeper {
             isAsked,
             this::processorTime,
             System::nanoTime);
-    while (!Thread.interrupted()) {
+    for (long probes = 0; !Thread.interrupted(); probes++) {
       Thread.sleep(PROBE_EVERY);
       if (isDown() || stopping) {
         continue;
+      }
+      if (probes % PROBES_TO_A_LOOK_AT_MEMORY == 0) {
+        lookAtMemory();
       }
       clock.look(System.currentTimeMillis(), System.nanoTime());
       if (role == ZoneRole.SECONDARY && fetchesNothing.getAsBoolean()) {
@@ -345,9 +353,22 @@ final class NamedKeeper implements StandbyNames.Keeper {
       LOG.warn("named keeps its zones: {}", e.getMessage());
       return;
     }
-    long deadline = System.nanoTime() + FREEING_LIMIT.toNanos();
-    while (memoryLeft.getAsDouble() < needed && System.nanoTime() - deadline < 0) {
-      Thread.sleep(FREEING_LOOK);
+    awaitForRoom(() -> memoryLeft.getAsDouble() >= needed);
+  }
+
+  /** Goes on without, if it takes too long. */
+  private static void awaitForRoom(BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.nanoTime() + ROOM_LIMIT.toNanos();
+    while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
+      Thread.sleep(ROOM_LOOK);
+    }
+  }
+
+  private void lookAtMemory() {
+    double left = memoryLeft.getAsDouble();
+    double taken = Growth.memoryTaken(server);
+    if (taken > 0) { // else it has just ended
+      doZonesFitTwice = left >= taken;
     }
   }
 
@@ -594,6 +615,10 @@ final class NamedKeeper implements StandbyNames.Keeper {
   }
 
   private void startAgain() throws InterruptedException {
+    if (!doZonesFitTwice) {
+      // A leader hands over now. A named that is loading for that role cannot be made to let go.
+      awaitForRoom(() -> stopping || (role == ZoneRole.SECONDARY && !turn.isLocked()));
+    }
     Duration pause = FIRST_PAUSE;
     while (!stopping) {
       Thread.sleep(pause);
