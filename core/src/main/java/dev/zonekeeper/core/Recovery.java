@@ -242,6 +242,7 @@ sealed interface Recovery {
   private static Optional<Lease> storedApartFrom(Lease newest, Standing s) {
     return s.outdated
         .map(Event.SeenLease::lease)
+        .filter(there -> !there.inSync().isEmpty()) // else it is a damaged one
         .filter(there -> Collections.disjoint(there.inSync(), newest.inSync()));
   }
 

@@ -419,6 +419,17 @@ class DeletedLeaseTest {
   }
 
   @Test
+  void andOverADamagedOneWhichNamesNobody() {
+    Lease last = lease(7).inSync(A).build();
+    Lease damaged = lease(1).build().withHolder(Optional.empty()).withInSync(Set.of());
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(last)).on(healthy(10)).sees(damaged);
+
+    says(says(a, claim(B, last, 5)), claim(C, last, 5));
+
+    assertThat(a.role()).isEqualTo(new Role.Contending(false));
+  }
+
+  @Test
   void oneThatWasAwayWhileAllOtherDisksWereReplacedIsKnownByItsFounders() {
     Founders founders = Founders.parse("0");
     Lease old = lease(2).inSync(OLD_A, OLD_C).build().withFounders(founders);
