@@ -89,7 +89,8 @@ final class ExternalDnsTest {
         awaitAddresses(cluster, expected, externalDns);
 
         cluster.upAgain();
-        cluster.awaitWhole();
+        // Not whole: while others write, the serials may never be the same.
+        cluster.awaitStatus("all are in sync", s -> s.leader() != null && s.inSync().size() == 3);
         for (int i = 0; i < SERVICES; i++) {
           switch (i % 4) {
             case 0 -> {

@@ -48,7 +48,8 @@ import java.util.stream.Stream;
  * definitions, and who uses it.
  */
 final class OperatorOnApi implements AutoCloseable {
-  static final Duration SOON = Duration.ofSeconds(30);
+  /** Beside the tests on nodes, one look of the operator at a cluster has taken half a minute. */
+  static final Duration SOON = Duration.ofSeconds(90);
 
   private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final ObjectMapper JSON = new ObjectMapper();

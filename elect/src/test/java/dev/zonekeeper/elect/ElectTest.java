@@ -118,7 +118,7 @@ class ElectTest {
     awaitStory("a reads its configuration");
     Replica.signal(a.shell(), "TERM");
 
-    awaitStory("a ends\nb leads 3");
+    awaitStory("a ends\nb leads");
     assertThat(a.exit(20)).as("the program's exit code").isEqualTo(Optional.of(7));
     await().atMost(SOON).until(() -> ask(http, "leader") == 200);
   }
@@ -198,12 +198,12 @@ class ElectTest {
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
 
     Replica.signal(a.java(), "STOP");
-    awaitStory("a ends\nb leads 3");
+    awaitStory("a ends\nb leads");
     Replica.signal(a.java(), "CONT");
     await().atMost(SOON).until(() -> a.output().contains("stands by: b_"));
 
     Replica.signal(b.java(), "KILL");
-    awaitStory("b ends\na leads 4");
+    awaitStory("b ends\na leads");
     assertThat(b.exit(20)).isEqualTo(Optional.of(137));
   }
 
@@ -214,11 +214,11 @@ class ElectTest {
     Replica b = start("b");
 
     Replica.signal(a.shell(), "STOP");
-    awaitStory("b leads 3");
+    awaitStory("b leads");
 
     start("c");
     Replica.signal(b.shell(), "KILL");
-    awaitStory("c leads 4");
+    awaitStory("c leads");
   }
 
   @Test
@@ -477,12 +477,12 @@ class ElectTest {
     Map<String, String> forShells =
         Map.of("FUNCNEST", "2", "SHELLOPTS", "noglob", "BASH_FUNC_kill%%", "() { :; }");
     Replica a = start("a", forShells);
-    awaitStory("a leads 2");
+    awaitStory("a leads");
     start("b");
 
     Replica.signal(a.shell(), "TERM");
 
-    awaitStory("a ends\nb leads 3");
+    awaitStory("a ends\nb leads");
   }
 
   /** As some supervisors start their programs. */

@@ -240,8 +240,8 @@ class KubernetesViewTest {
     assertThatThrownBy(() -> pod.edit(now -> with(now, "example.org", Optional.empty())))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "there is no ConfigMap demo-added in namespace default; the chart of this version makes"
-                + " it: helm upgrade");
+            "there is no ConfigMap demo-added in namespace default; the operator makes it, or the"
+                + " chart of this version: helm upgrade");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.time.Duration;
 import java.util.Map;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** On a real API server, as a service account with the rights of the chart's Role. */
@@ -35,19 +36,31 @@ class ReflectorTest {
       plane.grantTheChartsRole(admin);
       put(admin, "one");
       reflector.start();
-      awaitContent(reflector, "one");
 
-      plane.revokeTheChartsRole(admin);
-      try {
-        await().atMost(SOON).until(() -> !reflector.isAnswered());
-        put(admin, "two");
-        awaitContent(reflector, "two");
-      } finally {
-        plane.grantTheChartsRole(admin);
-      }
+      // There is no watch of before if the rights go between a list and its watch.
+      await()
+          .atMost(SOON.multipliedBy(5))
+          .pollInSameThread()
+          .ignoreException(ConditionTimeoutException.class)
+          .untilAsserted(() -> isToldWithoutRights(admin, reflector));
 
       put(admin, "three");
       awaitContent(reflector, "three");
+    }
+  }
+
+  private void isToldWithoutRights(Api admin, Reflector<ConfigMap, Map<String, String>> reflector)
+      throws Exception {
+    put(admin, "one");
+    awaitContent(reflector, "one");
+    await().atMost(SOON).until(reflector::isAnswered);
+    plane.revokeTheChartsRole(admin);
+    try {
+      await().atMost(SOON).until(() -> !reflector.isAnswered());
+      put(admin, "two");
+      awaitContent(reflector, "two");
+    } finally {
+      plane.grantTheChartsRole(admin);
     }
   }
 
