@@ -90,7 +90,9 @@ final class ExternalDnsTest {
 
         cluster.upAgain();
         // Not whole: while others write, the serials may never be the same.
-        cluster.awaitStatus("all are in sync", s -> s.leader() != null && s.inSync().size() == 3);
+        cluster.awaitStatus(
+            "whole but for serials",
+            s -> s.ailments().stream().allMatch(one -> one.contains(" has serial ")));
         for (int i = 0; i < SERVICES; i++) {
           switch (i % 4) {
             case 0 -> {

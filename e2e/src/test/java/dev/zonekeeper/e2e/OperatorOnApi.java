@@ -48,8 +48,7 @@ import java.util.stream.Stream;
  * definitions, and who uses it.
  */
 final class OperatorOnApi implements AutoCloseable {
-  /** Beside the tests on nodes, one look of the operator at a cluster has taken half a minute. */
-  static final Duration SOON = Duration.ofSeconds(90);
+  static final Duration SOON = Duration.ofSeconds(30);
 
   private static final String OURS = "zonekeeper.dev/v1alpha1";
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -99,6 +99,17 @@ class ElectTest {
             assertThat(Files.readString(folder.resolve("story"))).as(this::outputs).contains(part));
   }
 
+  /** Which term it is depends on the machine: on a busy one a replica may lose one, and go on. */
+  private void awaitHigherTerm(String part) throws IOException {
+    awaitStory(part);
+    List<Long> terms =
+        Files.readAllLines(folder.resolve("story")).stream()
+            .filter(line -> line.contains(" leads "))
+            .map(line -> Long.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+            .toList();
+    assertThat(terms).hasSizeGreaterThan(1).isSorted().doesNotHaveDuplicates();
+  }
+
   private String outputs() {
     return replicas.stream().map(Replica::output).toList().toString();
   }
@@ -118,7 +129,7 @@ class ElectTest {
     awaitStory("a reads its configuration");
     Replica.signal(a.shell(), "TERM");
 
-    awaitStory("a ends\nb leads");
+    awaitHigherTerm("a ends\nb leads");
     assertThat(a.exit(20)).as("the program's exit code").isEqualTo(Optional.of(7));
     await().atMost(SOON).until(() -> ask(http, "leader") == 200);
   }
@@ -198,12 +209,12 @@ class ElectTest {
     await().atMost(SOON).until(() -> outputs().contains("stands by: a_"));
 
     Replica.signal(a.java(), "STOP");
-    awaitStory("a ends\nb leads");
+    awaitHigherTerm("a ends\nb leads");
     Replica.signal(a.java(), "CONT");
     await().atMost(SOON).until(() -> a.output().contains("stands by: b_"));
 
     Replica.signal(b.java(), "KILL");
-    awaitStory("b ends\na leads");
+    awaitHigherTerm("b ends\na leads");
     assertThat(b.exit(20)).isEqualTo(Optional.of(137));
   }
 
@@ -214,11 +225,11 @@ class ElectTest {
     Replica b = start("b");
 
     Replica.signal(a.shell(), "STOP");
-    awaitStory("b leads");
+    awaitHigherTerm("b leads");
 
     start("c");
     Replica.signal(b.shell(), "KILL");
-    awaitStory("c leads");
+    awaitHigherTerm("c leads");
   }
 
   @Test
@@ -477,12 +488,12 @@ class ElectTest {
     Map<String, String> forShells =
         Map.of("FUNCNEST", "2", "SHELLOPTS", "noglob", "BASH_FUNC_kill%%", "() { :; }");
     Replica a = start("a", forShells);
-    awaitStory("a leads");
+    awaitStory("a leads 2");
     start("b");
 
     Replica.signal(a.shell(), "TERM");
 
-    awaitStory("a ends\nb leads");
+    awaitHigherTerm("a ends\nb leads");
   }
 
   /** As some supervisors start their programs. */
