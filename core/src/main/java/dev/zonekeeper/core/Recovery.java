@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What to do when there is no lease.
@@ -50,8 +51,9 @@ sealed interface Recovery {
     Set<String> toBeHeard = toBeHeard(s.self, newest, claims.values());
     Set<String> missing = new TreeSet<>(toBeHeard);
     // The store's may be no older state of that one, but the lease of a cluster that runs.
-    newest
-        .flatMap(kept -> storedApartFrom(kept, s))
+    s.outdated
+        .map(Event.SeenLease::lease)
+        .filter(there -> newest.filter(kept -> areApart(kept, there)).isPresent())
         .ifPresent(there ->
             there.inSyncNames().stream()
                 .filter(s.settings.wantedPrimaries()::contains)
@@ -195,7 +197,7 @@ sealed interface Recovery {
           "the disks of %s and of %s may be of two clusters of one name, whose epochs say nothing about each other; choose a member of the one that counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
               .formatted(candidates.getFirst().id().name(), stranger.get().id().name()));
     }
-    Optional<Lease> rival = storedApartFrom(newest, s).filter(it -> hasNoSuccessor(it, claims));
+    Optional<Lease> rival = rivalOf(newest, s, claims);
     if (leader.isEmpty() && rival.isPresent()) {
       return new Wait(
           "%s went on to epoch %d, and %s to epoch %d, without knowing of each other; both may have acknowledged updates. Choose a member of those whose data counts with: zonekeeper failover --force --accept-data-loss --to MEMBER"
@@ -238,12 +240,18 @@ sealed interface Recovery {
             : "the lease was gone; of the members in sync it holds the highest serials");
   }
 
-  /** The older lease in the store, if nobody is in sync both by that and by the newest. */
-  private static Optional<Lease> storedApartFrom(Lease newest, Standing s) {
-    return s.outdated
-        .map(Event.SeenLease::lease)
-        .filter(there -> !there.inSync().isEmpty()) // else it is a damaged one
-        .filter(there -> Collections.disjoint(there.inSync(), newest.inSync()));
+  /** The end of another way that the cluster has gone, be it in the store or at a member. */
+  private static Optional<Lease> rivalOf(Lease newest, Standing s, Map<String, Claim> claims) {
+    return Stream.concat(
+            s.outdated.stream().map(Event.SeenLease::lease),
+            claims.values().stream().flatMap(claim -> claim.lastLease().stream()))
+        .filter(other -> areApart(newest, other) && hasNoSuccessor(other, claims))
+        .findFirst();
+  }
+
+  /** Whether nobody is in sync by both. A damaged one names nobody, and says nothing. */
+  private static boolean areApart(Lease newest, Lease other) {
+    return !other.inSync().isEmpty() && Collections.disjoint(other.inSync(), newest.inSync());
   }
 
   /**
@@ -256,7 +264,7 @@ sealed interface Recovery {
             Optional.ofNullable(claims.get(member.name()))
                 .filter(claim -> claim.id().equals(member))
                 .flatMap(Claim::lastLease)
-                .filter(last -> last.epoch() <= lease.epoch())
+                .filter(last -> !lease.isOlderThan(last))
                 .isPresent());
   }
 

@@ -406,6 +406,32 @@ class DeletedLeaseTest {
   }
 
   @Test
+  void norIfTheirLeaseIsGoneToo() {
+    Founders founders = Founders.parse("0");
+    Lease ahead = lease(128).inSync(A).build().withFounders(founders);
+    Lease theirs = lease(110).heldBy("b").inSync(B, C).build().withFounders(founders);
+    Lease renewed = theirs.next(theirs.renewedAt());
+
+    Play a = says(says(withoutLease(A, ahead, 10), claim(B, renewed, 5)), claim(C, theirs, 5));
+
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.standing().why()).contains("[a] went on to epoch 128, and [b, c] to epoch 110");
+  }
+
+  @Test
+  void whoHasComeInLaterInAnEpochMayHaveTakenOverFromIt() {
+    Founders founders = Founders.parse("0");
+    Lease alone = lease(5).heldBy("b").inSync(B).build().withFounders(founders);
+    Lease joined = alone.next(alone.renewedAt()).withInSync(Set.of(A, B));
+    Lease last = lease(7).inSync(A).build().withFounders(founders);
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(last)).on(healthy(10)).sees(alone);
+
+    says(says(a, claim(B, joined, 5)), claim(C, alone, 5));
+
+    assertThat(a.role()).isEqualTo(new Role.Contending(false));
+  }
+
+  @Test
   void butItWritesOverALeaseFromWhichItsOwnHasCome() {
     Founders founders = Founders.parse("0");
     Lease old = lease(3).heldBy("b").inSync(B, C).build().withFounders(founders);

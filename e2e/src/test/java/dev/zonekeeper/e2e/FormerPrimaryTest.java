@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,43 @@ final class FormerPrimaryTest {
       cluster.start("primary-2");
       cluster.awaitStatus("who has all leads", s -> "primary-2".equals(s.leader()));
     }
+  }
+
+  @Test
+  void those_who_had_gone_far_ahead_do_not_undo_a_forced_failover_when_they_come_back()
+      throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "3", "--secondaries", "0", "--min-in-sync", "1")) {
+      ClusterStatus before = cluster.awaitWhole();
+      UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
+      String stale = before.standbys().getFirst();
+      InetSocketAddress at = before.member(stale).dnsAddress();
+      List<String> ahead = List.of(before.standbys().getLast(), before.leader());
+      cluster.kill(stale, What.BOTH, Signal.KILL);
+      ahead.forEach(member -> force(cluster, member)); // a hundred epochs each
+      cluster.down();
+      Files.delete(cluster.leaseFile());
+      cluster.start(stale);
+      force(cluster, stale);
+      Updates.sendUntilTaken(at, () -> Updates.add(key, "kept.example.com", "192.0.2.1"));
+      cluster.down();
+      Files.delete(cluster.leaseFile());
+
+      cluster.start(stale);
+      ahead.forEach(cluster::start);
+
+      cluster.awaitStatus(
+          "they leave the choice to a person",
+          s -> s.member(ahead.getLast()).why().contains("without knowing of each other"));
+      force(cluster, stale);
+      cluster.awaitWhole();
+      assertThat(Answers.at(at, "kept.example.com", "A")).containsExactly("192.0.2.1");
+    }
+  }
+
+  private static void force(LocalCluster cluster, String to) {
+    cluster.awaitStatus("it can be given the lead", s -> s.member(to).healthy());
+    cluster.zonekeeper("failover", "--force", "--accept-data-loss", "--to", to).expect(0);
   }
 
   /** Its command line does not name its folder then. */
