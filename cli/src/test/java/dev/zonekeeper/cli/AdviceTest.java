@@ -198,6 +198,20 @@ class AdviceTest {
   }
 
   @Test
+  void who_held_a_zone_last_is_named_also_when_the_cluster_file_has_it_no_more() {
+    MemberStatus leader =
+        having(
+            FIRST,
+            MemberStatus.LEADER,
+            Map.of(),
+            Map.of("a.test", "why"),
+            Map.of("a.test", List.of("forgotten/a-disk")));
+
+    assertThat(status(Optional.of(FIRST.name()), Set.of(), leader).damaged().getFirst())
+        .contains("forgotten may have it");
+  }
+
+  @Test
   void a_forced_failover_names_who_has_more_and_who_cannot_tell() {
     String loss =
         lossAtFirst(

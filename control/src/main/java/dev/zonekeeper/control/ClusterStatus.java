@@ -289,6 +289,14 @@ public record ClusterStatus(
                 .map(other ->
                     other.name()
                         + " had its last state, and has a copy, but is another incarnation now: check that copy, and add the zone from it (docs/operations/bad-configuration.md)"))
+        .or(() ->
+            holders.stream()
+                .map(holder -> holder.replaceFirst("/.*", ""))
+                .filter(name -> file.member(name).isEmpty())
+                .findFirst()
+                .map(name ->
+                    name
+                        + " may have it, and is not in the cluster file any more: name it there again, or add the zone from its files"))
         .orElse(
             "Nobody who may have its last state can: mend its files and restart that member, or take the zone out, and add it from a good copy (zone remove, zone add --file)");
   }

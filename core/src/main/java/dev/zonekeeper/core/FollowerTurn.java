@@ -13,6 +13,7 @@ final class FollowerTurn {
   static void leaderHeard(Turn t, long epoch) {
     if (epoch >= t.s.knownEpoch) {
       t.s.leaderHeardAt = t.now.elapsed();
+      t.s.ledAt = t.now.elapsed();
       t.s.leaderUnreachable = false;
       t.s.silentTo = Map.of();
     }
@@ -57,6 +58,9 @@ final class FollowerTurn {
       silent.put(opinion.member(), t.now.elapsed());
     }
     t.s.silentTo = Map.copyOf(silent);
+    Map<String, Duration> answered = new HashMap<>(t.s.answeredAt);
+    answered.put(opinion.member(), t.now.elapsed());
+    t.s.answeredAt = Map.copyOf(answered);
   }
 
   private static void heardOf(Turn t, Lease.Edition edition) {
@@ -195,6 +199,9 @@ final class FollowerTurn {
   private static void askOthers(Turn t, Action question) {
     Duration next = t.s.askedAt.plus(t.s.settings.silenceLimit().dividedBy(4));
     if (t.now.isAtOrAfter(next)) {
+      if (t.now.isAtOrAfter(t.s.askedAt.plus(t.s.settings.silenceLimit()))) {
+        t.s.asksSince = t.now.elapsed();
+      }
       t.s.askedAt = t.now.elapsed();
       t.act(question);
     }

@@ -99,6 +99,15 @@ public final class Standing {
   boolean leaderUnreachable;
   Duration askedAt = NEVER;
 
+  /** Since when it has been asking the others again and again. */
+  Duration asksSince = NEVER;
+
+  /** When a leader was heard last; unlike {@link #leaderHeardAt} it is never put off. */
+  Duration ledAt = NEVER;
+
+  /** When each of the others said last what it knows. */
+  Map<String, Duration> answeredAt = Map.of();
+
   /** Who said that it does not hear the leader, and when. */
   Map<String, Duration> silentTo = Map.of();
 
@@ -200,6 +209,9 @@ public final class Standing {
     c.local = local;
     c.leaderUnreachable = leaderUnreachable;
     c.askedAt = askedAt;
+    c.asksSince = asksSince;
+    c.ledAt = ledAt;
+    c.answeredAt = answeredAt;
     c.silentTo = silentTo;
     c.claims = claims;
     c.inventories = inventories;

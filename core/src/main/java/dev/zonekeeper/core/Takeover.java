@@ -3,6 +3,7 @@ package dev.zonekeeper.core;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Whether a standby may take the lease now.
@@ -13,6 +14,9 @@ import java.util.TreeSet;
  * lease's primary set agrees. A leader that is heard keeps leading even if it cannot renew the
  * lease: each confirmation it gets says that nobody took over. Safety does not rest on the "when":
  * the old leader cannot commit without the member that took over.
+ *
+ * <p>But the lease may be an older one that has come back, and whoever was away cannot tell. So a
+ * member that has heard neither the leader nor a majority just now asks the others first.
  */
 sealed interface Takeover {
 
@@ -20,7 +24,7 @@ sealed interface Takeover {
 
   record No(String why) implements Takeover {}
 
-  /** The leader is silent; whether it is gone for the others, too, must be asked. */
+  /** The others must be asked: whether they hear the leader, and which lease they know. */
   record Ask(String why) implements Takeover {}
 
   /** It would, but for a full transfer from a leader that is gone. */
@@ -68,15 +72,15 @@ sealed interface Takeover {
               + leaderOf(lease));
     }
     if (lease.isHeldBy(s.self.name())) {
-      return new Yes("the lease names it from a former life");
+      return onceInformed(s, primaries, now, "the lease names it from a former life");
     }
     if (lease.holder().isEmpty()) {
-      return released(s, view, now);
+      return released(s, view, primaries, now);
     }
     if (!s.suspectsLeader(now)) {
       return new No("in sync; " + leaderOf(lease));
     }
-    if (isUnchangedFor(s, view, 1)) {
+    if (isUnchangedFor(s, view, 1) && isInformed(s, primaries, now)) {
       return new Yes("the lease of " + lease.holder().get() + " has expired and it is silent");
     }
     int gone = 1 + silentPeers(s, primaries, now);
@@ -105,19 +109,39 @@ sealed interface Takeover {
     return s.leaseReadAt.compareTo(end) >= 0;
   }
 
-  private static Takeover released(Standing s, Standing.View view, Moment now) {
+  private static Takeover released(
+      Standing s, Standing.View view, PrimarySet primaries, Moment now) {
     Lease lease = view.lease();
     if (lease.handoverTo().isEmpty()) {
-      return new Yes("the lease is free");
+      return onceInformed(s, primaries, now, "the lease is free");
     }
     String target = lease.handoverTo().get();
     if (target.equals(s.self.name())) {
-      return new Yes("the last leader handed over to it");
+      return onceInformed(s, primaries, now, "the last leader handed over to it");
     }
     if (now.isAtOrAfter(view.since().plus(s.settings.silenceLimit()))) {
-      return new Yes("the last leader handed over to " + target + ", which does not take it");
+      return onceInformed(
+          s,
+          primaries,
+          now,
+          "the last leader handed over to " + target + ", which does not take it");
     }
-    return new No("in sync; the last leader handed over to " + target);
+    return new Ask("in sync; the last leader handed over to " + target); // in case it does not
+  }
+
+  private static Takeover onceInformed(Standing s, PrimarySet primaries, Moment now, String why) {
+    return isInformed(s, primaries, now)
+        ? new Yes(why)
+        : new Ask(why + "; it asks whether the others know of a newer lease");
+  }
+
+  /** Whether everybody who is up has had the time to tell it of a newer lease. */
+  private static boolean isInformed(Standing s, PrimarySet primaries, Moment now) {
+    Predicate<Duration> isRecent = at -> !now.isAtOrAfter(at.plus(s.settings.silenceLimit()));
+    return isRecent.test(s.ledAt)
+        || (isRecent.test(s.askedAt) && !isRecent.test(s.asksSince))
+        || primaries.without(s.self.name()).names().stream()
+            .allMatch(other -> isRecent.test(s.answeredAt.getOrDefault(other, Standing.NEVER)));
   }
 
   private static Set<String> sorted(PrimarySet primaries) {

@@ -61,7 +61,12 @@ class EpochTest {
 
   @Test
   void whoIsPromotedTakesNoWritesBeforeItsDiskHoldsTheEpoch() {
-    Play b = Play.started(B).sees(Play.lease(7).released().build()).diskFull(true).writeApplied();
+    Play b =
+        Play.started(B)
+            .sees(Play.lease(7).released().build())
+            .nobodyKnowsMore()
+            .diskFull(true)
+            .writeApplied();
     assertThat(b.on(new Event.Promoted(8)).did()).doesNotContain(new Action.TakeWrites(8));
     assertThat(b.diskFull(false).afterMillis(1000).writeApplied().did())
         .contains(new Action.TakeWrites(8));
@@ -75,7 +80,11 @@ class EpochTest {
 
   @Test
   void anEpochWantedInAnEarlierTermIsForgotten() {
-    Play a = Play.started(A).on(new Event.EpochWanted(99)).sees(lease(6).heldBy("a").build());
+    Play a =
+        Play.started(A)
+            .on(new Event.EpochWanted(99))
+            .sees(lease(6).heldBy("a").build())
+            .nobodyKnowsMore();
     a.writeApplied().on(new Event.Promoted(7));
     assertThat(a.proposes()).isFalse();
     assertThat(a.role()).isEqualTo(new Role.Leading(7));
@@ -126,7 +135,7 @@ class EpochTest {
 
   @Test
   void aPromotingMemberStepsDownForAHigherEpochToo() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied();
     b.sees(lease(9).heldBy("c").revision(99).build());
     assertThat(b.role()).isEqualTo(new Role.Demoting());
   }
@@ -186,7 +195,11 @@ class EpochTest {
 
   @Test
   void aTakeoverIntoAnEpochThatIsNotTheHighestKnownIsRaisedPastIt() {
-    Play b = Play.started(B).sees(lease(7).released().build()).on(new Event.HigherEpoch(10));
+    Play b =
+        Play.started(B)
+            .sees(lease(7).released().build())
+            .nobodyKnowsMore()
+            .on(new Event.HigherEpoch(10));
     b.writeApplied().on(new Event.Promoted(8));
     assertThat(b.proposal().epoch()).isEqualTo(11);
   }

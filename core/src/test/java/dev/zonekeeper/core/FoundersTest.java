@@ -23,7 +23,8 @@ class FoundersTest {
 
   @Test
   void theyOutliveALeaseThatDoesNotNameThem() {
-    Play a = ofTheEarlierCluster(A).sees(lease(112).heldBy("a").inSync(A).build());
+    Play a =
+        ofTheEarlierCluster(A).sees(lease(112).heldBy("a").inSync(A).build()).nobodyKnowsMore();
 
     assertThat(a.proposal().founders()).isEqualTo(EARLIER);
   }

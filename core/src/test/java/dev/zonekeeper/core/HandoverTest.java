@@ -149,7 +149,8 @@ class HandoverTest {
 
   @Test
   void aMemberThatPromotesFinishesThatBeforeItShutsDown() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied().hears(C);
+    Play b =
+        Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied().hears(C);
     b.on(SHUTDOWN);
     assertThat(b.role()).isEqualTo(new Role.Promoting(8));
     b.on(new Event.Promoted(8));
@@ -172,7 +173,8 @@ class HandoverTest {
 
   @Test
   void aMemberWhoseNamedCannotBecomePrimaryHandsOver() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied().hears(C);
+    Play b =
+        Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied().hears(C);
     b.on(new Event.PromotionFailed(8, "no disk"));
     assertThat(b.role()).isEqualTo(new Role.Draining(8, "c"));
     b.on(new Event.Drained(8));
@@ -181,7 +183,7 @@ class HandoverTest {
 
   @Test
   void aMemberWhoseNamedCannotBecomePrimaryReleasesTheLeaseToAnybody() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied();
     b.on(new Event.PromotionFailed(8, "no disk")).on(new Event.Drained(8));
     assertThat(b.proposal().holder()).isEmpty();
     assertThat(b.proposal().handoverTo()).isEmpty();
@@ -192,7 +194,7 @@ class HandoverTest {
   void whoTookOverAndCouldNotLeadLeavesTheLeaderOfBeforeInSync() {
     Play b = Play.started(B, Play.settings(1, "a", "b"), Memory.NOTHING);
     Lease held = lease(7).heldBy("a").inSync(A, B).build();
-    b.sees(held).afterMillis(5001).sees(held);
+    b.sees(held).afterMillis(5001).sees(held).nobodyKnowsMore();
     assertThat(b.proposal().inSync()).containsExactly(B);
     b.writeApplied().on(new Event.PromotionFailed(8, "no disk")).on(new Event.Drained(8));
     assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B);
@@ -202,7 +204,12 @@ class HandoverTest {
   void whoTookWritesBeforeItGaveTheLeadBackLeavesOnlyThoseInSyncThatHaveThem() {
     Play b = Play.started(B, Play.settings(1, "a", "b"), Memory.NOTHING);
     Lease held = lease(7).heldBy("a").inSync(A, B).build();
-    b.sees(held).afterMillis(5001).sees(held).writeApplied().on(new Event.Promoted(8));
+    b.sees(held)
+        .afterMillis(5001)
+        .sees(held)
+        .nobodyKnowsMore()
+        .writeApplied()
+        .on(new Event.Promoted(8));
     b.on(new Event.Reincarnated(new MemberId("b", "2"))).on(new Event.Drained(8));
     assertThat(b.proposal().inSync()).containsExactly(B);
   }
@@ -210,12 +217,12 @@ class HandoverTest {
   /** Each try takes an epoch, and all may fail for the same reason. */
   @Test
   void aMemberWhoseNamedCannotBecomePrimaryRestsLongerAfterEachTry() {
-    Play b = Play.started(B).sees(lease(7).released().build());
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore();
     for (int rest = 750; rest <= 3000; rest *= 2) {
       long epoch = b.proposal().epoch();
       b.writeApplied().on(new Event.PromotionFailed(epoch, "no disk")).on(new Event.Drained(epoch));
       b.writeApplied().on(new Event.Demoted());
-      assertThat(b.afterMillis(rest - 1).proposes()).isFalse();
+      assertThat(b.afterMillis(rest - 1).nobodyKnowsMore().proposes()).isFalse();
       assertThat(b.afterMillis(1).proposes()).isTrue();
     }
   }
@@ -240,13 +247,14 @@ class HandoverTest {
   void aStandbyThatTheClusterFileNamesNoMoreLeadsOnlyIfNobodyElseDoes() {
     Lease free = lease(7).released().build();
     Play c = Play.started(C, Play.settings(2, "a", "b"), Memory.NOTHING).sees(free);
-    assertThat(c.afterMillis(9999).sees(free).proposes()).isFalse();
+    assertThat(c.afterMillis(9999).sees(free).nobodyKnowsMore().proposes()).isFalse();
     assertThat(c.afterMillis(1).sees(free).proposes()).isTrue();
   }
 
   @Test
   void aMemberThatFindsItsDataOlderThanItWasWhileItTakesOverGivesTheLeaseBack() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied().hears(C);
+    Play b =
+        Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied().hears(C);
     MemberId reborn = new MemberId("b", "2");
     b.on(new Event.Reincarnated(reborn));
     assertThat(b.role()).isEqualTo(new Role.Draining(8, "c"));
@@ -257,7 +265,7 @@ class HandoverTest {
 
   @Test
   void aMemberThatFindsThatBeforeItHasTheLeaseGivesItBackToo() {
-    Play b = Play.started(B).sees(lease(7).released().build());
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore();
     b.on(new Event.Reincarnated(new MemberId("b", "2"))).writeApplied();
     assertThat(b.role()).isEqualTo(new Role.Draining(8, ""));
   }

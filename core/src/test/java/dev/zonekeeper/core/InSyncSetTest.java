@@ -144,7 +144,8 @@ class InSyncSetTest {
   void aMemberThatDoesNotKeepTheRemovalOfAnotherIsTakenOutAsWell(boolean isHeard) {
     MemberId d = new MemberId("d", "1");
     Play a = Play.started(A, Play.settings(2, "a", "b", "c", "d"), Memory.NOTHING);
-    a.sees(Play.lease(6).primaries("a", "b", "c", "d").inSync(A, B, C, d).build());
+    a.sees(Play.lease(6).primaries("a", "b", "c", "d").inSync(A, B, C, d).build())
+        .nobodyKnowsMore();
     a.writeApplied().on(new Event.Promoted(7));
     Lease.Edition before = a.lease().edition();
     a.hears(B).hears(d, before).on(new Event.Lagging(C)).writeApplied();

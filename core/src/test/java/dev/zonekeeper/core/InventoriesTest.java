@@ -42,6 +42,7 @@ final class InventoriesTest {
             .inSync(B, C)
             .build()
             .withInventories(Map.of(A, 9L, new MemberId("removed", "1"), 3L));
-    assertThat(Play.follower(B, free).proposal().inventories()).isEqualTo(Map.of(A, 9L));
+    assertThat(Play.follower(B, free).nobodyKnowsMore().proposal().inventories())
+        .isEqualTo(Map.of(A, 9L));
   }
 }

@@ -78,7 +78,7 @@ final class Play {
 
   static Play leader(Settings settings, MemberId self, MemberId... inSync) {
     Play play = started(self, settings, Memory.NOTHING);
-    play.sees(lease(6).heldBy(self.name()).inSync(inSync).build());
+    play.sees(lease(6).heldBy(self.name()).inSync(inSync).build()).nobodyKnowsMore();
     play.writeApplied().on(new Event.Promoted(7));
     assertThat(play.role()).isEqualTo(new Role.Leading(7));
     return play;
@@ -188,6 +188,14 @@ final class Play {
   /** Another member says whether it hears the leader of that epoch, and has seen nothing new. */
   Play hearsOpinion(String member, long epoch, boolean hearsLeader) {
     return on(new Event.Opinion(member, epoch, Lease.Edition.NONE, hearsLeader));
+  }
+
+  /** All others answer, and know of no later lease. */
+  Play nobodyKnowsMore() {
+    standing.primaries().stream()
+        .filter(name -> !name.equals(standing.self().name()))
+        .forEach(name -> hearsOpinion(name, standing.knownEpoch(), true));
+    return this;
   }
 
   Play writeConflict(Lease current) {

@@ -105,7 +105,7 @@ class PrimarySetTest {
   @Test
   void twoComeInThatAreBothNeededBesideADeadOne() {
     Play a = Play.started(A, Play.settings(3, "a", "d", "e"), Memory.NOTHING);
-    a.sees(lease(6).heldBy("a").primaries("a", "b").inSync(A).build());
+    a.sees(lease(6).heldBy("a").primaries("a", "b").inSync(A).build()).nobodyKnowsMore();
     a.writeApplied().on(new Event.Promoted(7)).hears(D).hears(E);
     a.on(new Event.CaughtUp(D)).on(new Event.Covered(D));
     a.on(new Event.CaughtUp(E)).on(new Event.Covered(E));
@@ -167,7 +167,7 @@ class PrimarySetTest {
   @Test
   void whoTakesOverKeepsTheSetWhateverItsFileSays() {
     Play b = Play.started(B, Play.settings(2, "a", "b"), Memory.NOTHING);
-    b.sees(lease(7).released().build());
+    b.sees(lease(7).released().build()).nobodyKnowsMore();
     assertThat(b.proposal().primaries()).containsExactlyInAnyOrder("a", "b", "c");
     assertThat(b.writeApplied().proposes()).isFalse();
   }
@@ -189,14 +189,16 @@ class PrimarySetTest {
 
   @Test
   void aLeaseOfAnEarlierVersionGetsTheSetOfTheFile() {
-    Play b = Play.started(B).sees(lease(7).released().primaries().build());
+    Play b = Play.started(B).sees(lease(7).released().primaries().build()).nobodyKnowsMore();
     assertThat(b.proposal().primaries()).containsExactlyInAnyOrder("a", "b", "c");
   }
 
   @Test
   void noMoreNeedBeInSyncThanTheSetHas() {
     Play b = Play.started(B, Play.settings(3, "a", "b", "c"), Memory.NOTHING);
-    b.sees(lease(7).released().primaries("a", "b").inSync(A, B).build()).writeApplied();
+    b.sees(lease(7).released().primaries("a", "b").inSync(A, B).build())
+        .nobodyKnowsMore()
+        .writeApplied();
     assertThat(b.required()).isEqualTo(2);
     assertThat(b.waitsFor()).isEqualTo(Set.of(A));
   }

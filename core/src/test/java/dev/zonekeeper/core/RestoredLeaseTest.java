@@ -35,6 +35,33 @@ class RestoredLeaseTest {
   }
 
   @Test
+  void whoComesBackToItsOwnLeaseAsksFirstAndIsToldOfTheNewerOne() {
+    Lease old = lease(4).heldBy("a").build();
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(old)).sees(old);
+    assertThat(a.did()).contains(new Action.AskOpinions(4));
+
+    a.hearsOpinion("b", 4, false).hearsOpinion("c", 9, false).sees(old).afterMillis(200);
+
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.did()).contains(new Action.AskClaims());
+  }
+
+  @Test
+  void itDoesNotWaitForEverForThoseWhoAreDown() {
+    Play a = Play.started(A).sees(lease(4).heldBy("a").build());
+
+    assertThat(a.afterMillis(400).proposes()).isFalse();
+    assertThat(a.afterMillis(400).proposes()).isTrue();
+  }
+
+  @Test
+  void theTimeForWhichItHasStoodStillWasNoneForOthersToAnswerIn() {
+    Play a = Play.started(A).sees(lease(4).heldBy("a").build());
+
+    assertThat(a.afterMillis(60_000).role()).isEqualTo(new Role.Following());
+  }
+
+  @Test
   void theLeaderWritesItsOwnStateOverTheOldOneWhenThoseInSyncStillFollowIt() {
     Lease old = lease(4).heldBy("b").inSync(B, C).build();
     Play a = leaderThatFinds(old);

@@ -15,8 +15,8 @@ class WhenToTakeOverTest {
   private static final Lease OF_FIVE = lease(7).primaries("a", "b", "c", "d", "e").build();
 
   @Test
-  void aMemberThatRestartsAsTheHolderTakesItsLeaseInANewEpochAtOnce() {
-    Play a = Play.started(A).sees(lease(7).heldBy("a").build());
+  void aMemberThatRestartsAsTheHolderTakesItsLeaseInANewEpochWhenAllHaveAnswered() {
+    Play a = Play.started(A).sees(lease(7).heldBy("a").build()).nobodyKnowsMore();
     assertThat(a.proposal().epoch()).isEqualTo(10);
     assertThat(a.proposal().holder()).contains("a");
     assertThat(a.proposal().inSync()).containsExactlyInAnyOrder(A, B, C);
@@ -181,7 +181,7 @@ class WhenToTakeOverTest {
   @Test
   void aSilentLeaderWhoseLeaseDidNotChangeForItsDurationIsGone() {
     Play b = Play.follower(B, lease(7).build());
-    b.afterMillis(4999).sees(b.lease());
+    b.afterMillis(4999).sees(b.lease()).nobodyKnowsMore();
     assertThat(b.role()).isEqualTo(new Role.Following());
     b.afterMillis(1).sees(b.lease());
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
@@ -199,7 +199,7 @@ class WhenToTakeOverTest {
     Play b = Play.follower(B, lease(7).revision(10).build()).afterMillis(3000);
     b.sees(lease(7).revision(11).build()).afterMillis(4000).sees(lease(7).revision(11).build());
     assertThat(b.role()).isEqualTo(new Role.Following());
-    b.afterMillis(1000).sees(lease(7).revision(11).build());
+    b.afterMillis(1000).sees(lease(7).revision(11).build()).nobodyKnowsMore();
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
   }
 

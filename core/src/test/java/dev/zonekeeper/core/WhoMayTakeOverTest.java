@@ -17,7 +17,7 @@ class WhoMayTakeOverTest {
 
   @Test
   void anInSyncMemberTakesAFreeLeaseInItsNextEpoch() {
-    Play b = Play.started(B).sees(lease(7).released().build());
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore();
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
     assertThat(b.proposal().holder()).contains("b");
     assertThat(b.proposal().epoch()).isEqualTo(8);
@@ -50,7 +50,7 @@ class WhoMayTakeOverTest {
 
   @Test
   void aMemberInTheMiddleOfAFullTransferDoesNotTakeOver() {
-    Play b = Play.started(B).on(resyncing()).sees(lease(7).released().build());
+    Play b = Play.started(B).on(resyncing()).sees(lease(7).released().build()).nobodyKnowsMore();
     assertThat(b.role()).isEqualTo(new Role.Following());
     assertThat(b.standing().why()).contains("a full transfer is under way");
   }
@@ -77,7 +77,7 @@ class WhoMayTakeOverTest {
 
   @Test
   void aMemberTakesOverAsSoonAsItIsReadyAgain() {
-    Play b = Play.started(B).on(resyncing()).sees(lease(7).released().build());
+    Play b = Play.started(B).on(resyncing()).sees(lease(7).released().build()).nobodyKnowsMore();
     b.on(healthy(7));
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
   }
@@ -106,13 +106,13 @@ class WhoMayTakeOverTest {
 
   @Test
   void aTakeoverOfAReleasedLeaseKeepsEverybodyInSync() {
-    Play b = Play.started(B).sees(lease(7).released().handoverTo("b").build());
+    Play b = Play.started(B).sees(lease(7).released().handoverTo("b").build()).nobodyKnowsMore();
     assertThat(b.proposal().inSync()).containsExactlyInAnyOrder(A, B, C);
   }
 
   @Test
   void theNewLeaseCarriesNoWishToHandOver() {
-    Play b = Play.started(B).sees(lease(7).released().handoverTo("b").build());
+    Play b = Play.started(B).sees(lease(7).released().handoverTo("b").build()).nobodyKnowsMore();
     assertThat(b.proposal().handoverTo()).isEmpty();
   }
 
@@ -127,7 +127,7 @@ class WhoMayTakeOverTest {
 
   @Test
   void theWinnerRemembersTheLeaseTellsItsCommittersAndOnlyThenPromotes() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied();
     assertThat(b.role()).isEqualTo(new Role.Promoting(8));
     assertThat(b.did())
         .containsExactly(
@@ -140,7 +140,7 @@ class WhoMayTakeOverTest {
 
   @Test
   void aPromotionOfAnEarlierEpochDoesNotCount() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeApplied();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeApplied();
     b.on(new Event.Promoted(7));
     assertThat(b.role()).isEqualTo(new Role.Promoting(8));
   }

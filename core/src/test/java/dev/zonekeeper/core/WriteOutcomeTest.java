@@ -16,7 +16,7 @@ class WriteOutcomeTest {
 
   @Test
   void afterAnUnknownOutcomeTheLeaseIsReadUntilItCanBe() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeUnknown();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeUnknown();
     assertThat(b.did()).containsExactly(new Action.ReadLease());
     assertThat(b.afterMillis(100).did()).containsExactly(new Action.ReadLease());
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
@@ -24,7 +24,7 @@ class WriteOutcomeTest {
 
   @Test
   void aTakeoverWithUnknownOutcomeThatWasMadeIsFoundOutByReading() {
-    Play b = Play.started(B).sees(lease(7).released().build()).writeUnknown();
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore().writeUnknown();
     b.sees(b.proposal());
     assertThat(b.role()).isEqualTo(new Role.Promoting(8));
     assertThat(b.did()).contains(new Action.Promote(8));
@@ -33,7 +33,7 @@ class WriteOutcomeTest {
   @Test
   void aTakeoverWithUnknownOutcomeThatWasNotMadeIsTriedAgain() {
     Lease free = lease(7).released().build();
-    Play b = Play.started(B).sees(free).writeUnknown().sees(free);
+    Play b = Play.started(B).sees(free).nobodyKnowsMore().writeUnknown().sees(free);
     assertThat(b.proposes()).isTrue();
     assertThat(b.role()).isEqualTo(new Role.Contending(false));
   }
@@ -76,7 +76,7 @@ class WriteOutcomeTest {
 
   @Test
   void aLeaseSeenThroughAWatchCountsAsTheAnswerToTheWrite() {
-    Play b = Play.started(B).sees(lease(7).released().build());
+    Play b = Play.started(B).sees(lease(7).released().build()).nobodyKnowsMore();
     b.sees(b.proposal());
     assertThat(b.role()).isEqualTo(new Role.Promoting(8));
     b.writeApplied();

@@ -195,6 +195,42 @@ final class OutagesTest {
   }
 
   @Test
+  void an_older_lease_put_back_and_its_holder_started_while_one_that_knows_better_is_up()
+      throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String first = cluster.leader();
+    byte[] old = Files.readAllBytes(cluster.leaseFile());
+    try (Writers writers = Writers.at(cluster)) {
+      cluster.kill(first, What.BOTH, Signal.KILL);
+      String second =
+          cluster
+              .awaitStatus("another leads", s -> s.leader() != null && !s.leader().equals(first))
+              .leader();
+      writers.awaitMore(SOME);
+      cluster.kill(second, What.BOTH, Signal.KILL);
+      String third =
+          cluster
+              .awaitStatus(
+                  "the last one leads", s -> s.leader() != null && !s.leader().equals(second))
+              .leader();
+      cluster.kill(third, What.BOTH, Signal.KILL);
+      AtomicFile.locked(cluster.leaseFile(), () -> Files.write(cluster.leaseFile(), old));
+      cluster.start(third);
+      cluster.awaitStatus(
+          "it knows better", s -> s.member(third).why().contains("there is no lease"));
+
+      cluster.start(first);
+
+      cluster.awaitStatus(
+          "so does the holder", s -> s.member(first).why().contains("there is no lease"));
+      cluster.start(second);
+      cluster.awaitStatus("all are in sync again", s -> s.inSync().size() == 3);
+      writers.awaitMore(SOME);
+      writers.stopAndCheck(cluster);
+    }
+  }
+
+  @Test
   void the_lease_deleted_while_everything_is_down() throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
     long epoch = cluster.status().epoch();
