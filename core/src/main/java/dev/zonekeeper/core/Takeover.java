@@ -138,8 +138,12 @@ sealed interface Takeover {
   /** Whether everybody who is up has had the time to tell it of a newer lease. */
   private static boolean isInformed(Standing s, PrimarySet primaries, Moment now) {
     Predicate<Duration> isRecent = at -> !now.isAtOrAfter(at.plus(s.settings.silenceLimit()));
+    // One that has just started has no connections yet, and is slow at making its first.
+    boolean hasAskedForLong =
+        !isRecent.test(s.asksSince)
+            && (!s.ledAt.equals(Standing.NEVER) || now.isAtOrAfter(s.asksSince.plusSeconds(3)));
     return isRecent.test(s.ledAt)
-        || (isRecent.test(s.askedAt) && !isRecent.test(s.asksSince))
+        || (isRecent.test(s.askedAt) && hasAskedForLong)
         || primaries.without(s.self.name()).names().stream()
             .allMatch(other -> isRecent.test(s.answeredAt.getOrDefault(other, Standing.NEVER)));
   }

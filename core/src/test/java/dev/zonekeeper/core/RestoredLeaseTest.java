@@ -50,8 +50,19 @@ class RestoredLeaseTest {
   void itDoesNotWaitForEverForThoseWhoAreDown() {
     Play a = Play.started(A).sees(lease(4).heldBy("a").build());
 
-    assertThat(a.afterMillis(400).proposes()).isFalse();
-    assertThat(a.afterMillis(400).proposes()).isTrue();
+    for (int i = 0; i < 5; i++) {
+      assertThat(a.afterMillis(500).proposes()).isFalse();
+    }
+    assertThat(a.afterMillis(500).proposes()).isTrue();
+  }
+
+  @Test
+  void oneThatHasFollowedALeaderWaitsAsLongAsForHeartbeats() {
+    Play b = Play.follower(B, lease(4).build()).afterMillis(1000);
+    b.sees(lease(4).revision(99).released().build());
+
+    assertThat(b.afterMillis(400).proposes()).isFalse();
+    assertThat(b.afterMillis(400).proposes()).isTrue();
   }
 
   @Test
