@@ -321,13 +321,16 @@ class DeclaredClustersTest {
             .mapToObj("a_%05d A 192.0.2.1\n"::formatted)
             .collect(Collectors.joining("", "$TTL 60\n", "")));
 
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() ->
-            assertThat(operator.message("DNSZone", "refused"))
-                .contains("more than 1000 record sets", "a_00000.refused.example. A", "REFUSED"));
-    operator.awaitReason("DNSZone", "refused", "ImportFailed");
-    operator.delete("DNSZone", "refused");
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() ->
+              assertThat(operator.message("DNSZone", "refused"))
+                  .contains("more than 1000 record sets", "a_00000.refused.example. A", "REFUSED"));
+      operator.awaitReason("DNSZone", "refused", "ImportFailed");
+    } finally {
+      operator.delete("DNSZone", "refused"); // else the imports of other tests would wait for it
+    }
     operator.awaitGone("DNSZone", "refused");
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -39,6 +40,12 @@ class FewerPrimariesTest {
   @BeforeAll
   void anOperator() throws Exception {
     operator = OperatorOnApi.in(api, NAMESPACE);
+  }
+
+  /** None of them is ever ready, so the operator would look at each every two seconds. */
+  @AfterEach
+  void withoutItsCluster() {
+    operator.delete("Bind9Cluster", cluster);
   }
 
   @AfterAll
