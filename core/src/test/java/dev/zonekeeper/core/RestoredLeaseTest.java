@@ -46,6 +46,22 @@ class RestoredLeaseTest {
     assertThat(a.did()).contains(new Action.AskClaims());
   }
 
+  /** Its own lease has come back, and its named has died meanwhile. */
+  @Test
+  void aLeaderThatWakesUpAndHandsOverDoesNotTakeTheLeaseBackBeforeItHasAsked() {
+    Play a = Play.leader(A, A, B, C).hears(B).on(Play.broken());
+    a.on(new Event.Drained(7)).writeApplied().on(new Event.Demoted()).on(Play.healthy(0));
+    Lease released = a.lease();
+    assertThat(released.handoverTo()).contains("b");
+
+    a.afterMillis(400).afterMillis(400);
+    assertThat(a.role()).isEqualTo(new Role.Following());
+    assertThat(a.did()).contains(new Action.AskOpinions(7));
+
+    a.hearsOpinion("b", 9, true).hearsOpinion("c", 9, true).sees(released);
+    assertThat(a.role()).isEqualTo(new Role.Following());
+  }
+
   @Test
   void itDoesNotWaitForEverForThoseWhoAreDown() {
     Play a = Play.started(A).sees(lease(4).heldBy("a").build());
