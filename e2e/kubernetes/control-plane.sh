@@ -4,8 +4,7 @@
 
 start_control_plane() {
   start_etcd
-  launch_apiserver
-  wait_until 300 apiserver_answers || die "the API server does not answer"
+  await_apiserver 300
   start_controllers
   start_scheduler
   start_proxy
@@ -41,7 +40,16 @@ launch_apiserver() {
     --service-cluster-ip-range "$service_network,$service_network6"
 }
 
-apiserver_answers() { kube --request-timeout 2s get --raw /readyz >/dev/null 2>&1; }
+# await_apiserver SECONDS. It ends when a step of its start takes too long, and counts on being started again.
+await_apiserver() {
+  wait_until "$1" apiserver_answers || die "the API server does not answer; its log ends:
+$(tail -n 10 "$state/log/apiserver.log" | cut -c 1-300)"
+}
+
+apiserver_answers() {
+  running apiserver || launch_apiserver
+  kube --request-timeout 2s get --raw /readyz >/dev/null 2>&1
+}
 
 # A node counts as gone 20 s after it was last heard of, not 40 as is usual.
 start_controllers() {
@@ -74,18 +82,18 @@ start_proxy() {
 }
 
 kill_apiserver() {
-  kill -KILL "$(cat "$state/apiserver.pid")"
-  wait_until 10 not_running apiserver || die "the API server does not end"
+  local pid
+  pid=$(cat "$state/apiserver.pid")
+  kill -KILL "$pid"
+  wait_until 10 has_ended "$pid" || die "the API server does not end"
   say "The API server is killed"
 }
 
-not_running() { ! running "$1"; }
+# Its first thread may end seconds before the last, which still has the port.
+has_ended() { ! grep -qs '^State:.[^ZX]' /proc/"$1"/task/*/status; }
 
 start_apiserver() {
-  if ! running apiserver; then
-    running etcd || die "no cluster of ours runs; start it with: e2e/cluster up"
-    launch_apiserver
-  fi
-  wait_until 60 apiserver_answers || die "the API server does not answer; see $state/log/apiserver.log"
+  running etcd || die "no cluster of ours runs; start it with: e2e/cluster up"
+  await_apiserver 60
   say "The API server answers"
 }

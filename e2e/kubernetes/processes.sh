@@ -21,6 +21,8 @@ start() {
     GOGC=400 GOMEMLIMIT=1GiB exec setsid "$@"
   ) >>"$state/log/$name.log" 2>&1 </dev/null 9>&- &
   echo $! >"$state/$name.pid"
+  # Whoever comes first: it runs when this returns.
+  echo $! 2>/dev/null >"$group/cgroup.procs" || true
 }
 
 # Whether the process of that name runs. A number that the system gave to somebody else does not count.
