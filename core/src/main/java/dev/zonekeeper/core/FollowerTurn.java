@@ -154,11 +154,10 @@ final class FollowerTurn {
     if (t.s.storeAway) {
       return;
     }
-    if (t.s.outdated.filter(there -> t.s.isForeign(there.lease())).isPresent()) {
+    Optional<String> staysOut = t.s.outdated.flatMap(there -> t.s.whyNotToFollow(there.lease()));
+    if (staysOut.isPresent()) {
       // Nor does it ask anybody: a member with an empty disk would believe its epoch.
-      t.s.why =
-          "its disk is of another cluster than the lease, so it takes no part; see"
-              + " docs/operations/disk-of-another-cluster.md";
+      t.s.why = staysOut.get();
       return;
     }
     switch (Recovery.judge(t.s, t.now)) {

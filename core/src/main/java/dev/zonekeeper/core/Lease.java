@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  * @param inventories the number of the last inventory that each member is known to have had on its
  *     disk. Who finds a lower one there runs on an old copy
  * @param founders which cluster it is of
+ * @param lineage which leases it comes from. One that ends in another epoch is taken as unknown:
+ *     somebody who does not keep it has changed the epoch
  */
 public record Lease(
     Optional<String> holder,
@@ -38,9 +40,11 @@ public record Lease(
     Set<String> primaries,
     Optional<String> handoverTo,
     Map<MemberId, Long> inventories,
-    Founders founders) {
+    Founders founders,
+    Lineage lineage) {
 
   public Lease {
+    lineage = lineage.leadsTo(epoch) ? lineage : Lineage.UNKNOWN;
     inventories = Map.copyOf(inventories);
     inSync = Set.copyOf(inSync);
     primaries = Set.copyOf(primaries);
@@ -49,7 +53,7 @@ public record Lease(
     }
   }
 
-  /** Without a word of inventories and founders. */
+  /** Without a word of inventories, founders and lineage. */
   public Lease(
       Optional<String> holder,
       long epoch,
@@ -69,7 +73,8 @@ public record Lease(
         primaries,
         handoverTo,
         Map.of(),
-        Founders.UNKNOWN);
+        Founders.UNKNOWN,
+        Lineage.UNKNOWN);
   }
 
   /** Nor of the primary set. */
@@ -132,6 +137,14 @@ public record Lease(
     return edition().isOlderThan(other.edition());
   }
 
+  /**
+   * Whether this lease does not come from the other, which is older, and may lack updates that were
+   * acknowledged under it.
+   */
+  boolean bypasses(Lease other) {
+    return lineage.bypassing(other).isPresent();
+  }
+
   /** The names of the in-sync set, sorted. */
   public Collection<String> inSyncNames() {
     return inSync.stream().map(MemberId::name).collect(Collectors.toCollection(TreeSet::new));
@@ -149,7 +162,8 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withHolder(Optional<String> newHolder) {
@@ -163,7 +177,8 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withEpoch(long newEpoch) {
@@ -177,7 +192,8 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withInSync(Set<MemberId> members) {
@@ -191,7 +207,8 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   /** The same lease with that primary set. */
@@ -206,7 +223,8 @@ public record Lease(
         names,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withHandoverTo(Optional<String> target) {
@@ -220,7 +238,8 @@ public record Lease(
         primaries,
         target,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withDuration(Duration newDuration) {
@@ -234,7 +253,8 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withInventories(Map<MemberId, Long> numbers) {
@@ -248,7 +268,8 @@ public record Lease(
         primaries,
         handoverTo,
         numbers,
-        founders);
+        founders,
+        lineage);
   }
 
   public Lease withFounders(Founders those) {
@@ -262,6 +283,27 @@ public record Lease(
         primaries,
         handoverTo,
         inventories,
-        those);
+        those,
+        lineage);
+  }
+
+  /** The same lease as that which its holder writes next after the other. */
+  Lease after(Lease other) {
+    Lineage all =
+        epoch == other.epoch
+            ? other.lineage
+            : other.lineage.then(new Lineage.Term(other.edition(), holder.orElseThrow(), epoch));
+    return new Lease(
+        holder,
+        epoch,
+        revision,
+        renewedAt,
+        duration,
+        inSync,
+        primaries,
+        handoverTo,
+        inventories,
+        founders,
+        all);
   }
 }

@@ -234,7 +234,7 @@ sealed interface Recovery {
                   .orElse("no member that was in sync is ready yet"));
     }
     return new Make(
-        lease(s, primaries, newest.epoch(), newest.revision() + 1, now),
+        lease(s, primaries, newest.epoch(), newest.revision() + 1, now).after(newest),
         leader.isPresent()
             ? "the lease was gone, and it leads"
             : "the lease was gone; of the members in sync it holds the highest serials");
@@ -245,7 +245,8 @@ sealed interface Recovery {
     return Stream.concat(
             s.outdated.stream().map(Event.SeenLease::lease),
             claims.values().stream().flatMap(claim -> claim.lastLease().stream()))
-        .filter(other -> areApart(newest, other) && hasNoSuccessor(other, claims))
+        .filter(other ->
+            newest.bypasses(other) || (areApart(newest, other) && hasNoSuccessor(other, claims)))
         .findFirst();
   }
 
@@ -257,6 +258,7 @@ sealed interface Recovery {
   /**
    * Only who is in sync takes over. If none of them knows of a later lease, a later one that there
    * is does not come from this: the cluster has gone two ways, and epochs do not say which counts.
+   * This is for a later one whose {@link Lineage} does not tell.
    */
   private static boolean hasNoSuccessor(Lease lease, Map<String, Claim> claims) {
     return lease.inSync().stream()

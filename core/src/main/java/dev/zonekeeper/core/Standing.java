@@ -44,7 +44,7 @@ public final class Standing {
     STALE_EPOCH,
     /**
      * This member is about to lead, or just stops to; or its disk does not hold yet that it has
-     * heard of the epoch.
+     * heard of the epoch; or it has not seen where the lease of that epoch comes from.
      */
     NOT_NOW
   }
@@ -70,7 +70,7 @@ public final class Standing {
 
   /**
    * What the store showed last, if that was older than the newest lease known, and may be replaced;
-   * or of another cluster.
+   * or one that this member does not follow.
    */
   Optional<Event.SeenLease> outdated = Optional.empty();
 
@@ -263,6 +263,12 @@ public final class Standing {
     return kept.epoch();
   }
 
+  /** The same, as far as the leases go that were found to come from the one that it knew before. */
+  public long learntEpoch() {
+    long seen = remembered.map(Lease::epoch).orElse(knownEpoch);
+    return Math.min(kept.epoch(), seen);
+  }
+
   /** Which edition of the lease is on the disk. */
   public Lease.Edition keptEdition() {
     return kept.lease().map(Lease::edition).orElse(Lease.Edition.NONE);
@@ -332,8 +338,9 @@ public final class Standing {
     if (epoch < knownEpoch) {
       return MayConfirm.STALE_EPOCH;
     }
-    boolean isKept = epoch <= kept.epoch();
-    return isKept && role instanceof Role.Following ? MayConfirm.YES : MayConfirm.NOT_NOW;
+    return epoch <= learntEpoch() && role instanceof Role.Following
+        ? MayConfirm.YES
+        : MayConfirm.NOT_NOW;
   }
 
   /**
@@ -351,9 +358,21 @@ public final class Standing {
     return remembered.map(Lease::founders).orElse(Founders.UNKNOWN);
   }
 
-  /** Whether that lease is of another cluster than this member's disk. */
-  boolean isForeign(Lease state) {
-    return state.founders().areForeignTo(self.incarnation(), founders());
+  /** Why this member's data must not be replaced by that of this lease, whatever its epoch. */
+  Optional<String> whyNotToFollow(Lease state) {
+    if (state.founders().areForeignTo(self.incarnation(), founders())) {
+      return Optional.of(
+          "its disk is of another cluster than the lease, so it takes no part; see"
+              + " docs/operations/disk-of-another-cluster.md");
+    }
+    return remembered.flatMap(own ->
+        state
+            .lineage()
+            .bypassing(own)
+            .map(term ->
+                "%s went on from an older lease, of epoch %d, and may lack what was acknowledged in epoch %d, when %s were in sync. So it keeps its data and takes no part; see docs/operations/lease-deleted.md"
+                    .formatted(
+                        term.leader(), term.from().epoch(), own.epoch(), own.inSyncNames())));
   }
 
   /** The primary set: that of the newest lease, or while there was none that of the file. */

@@ -56,7 +56,8 @@ final class Turn {
       return;
     }
     Lease next =
-        Inventories.into(wanted, s).withFounders(s.founders().orElse(Founders.foundedBy(wanted)));
+        Inventories.into(s.lastSeenLease().map(wanted::after).orElse(wanted), s)
+            .withFounders(s.founders().orElse(Founders.foundedBy(wanted)));
     Optional<String> expected =
         s.lease.map(View::version).or(() -> s.outdated.map(Event.SeenLease::version));
     s.pending = Optional.of(new Pending(purpose, expected, next, false));
@@ -74,8 +75,8 @@ final class Turn {
       settlePending(Optional.empty());
       return;
     }
-    if (s.isForeign(seen.get().lease())) {
-      isOfAnotherCluster(seen.get());
+    if (s.whyNotToFollow(seen.get().lease()).isPresent()) {
+      stayOut(seen.get());
       return;
     }
     if (s.isOutdated(seen.get().lease())) {
@@ -94,13 +95,13 @@ final class Turn {
     settlePending(Optional.of(seen.get().version()));
   }
 
-  /** Its epoch says nothing here, and only a person can tell which cluster is meant. */
-  private void isOfAnotherCluster(Event.SeenLease foreign) {
+  /** Its epoch says nothing here, and only a person can tell whose data counts. */
+  private void stayOut(Event.SeenLease foreign) {
     s.lease = Optional.empty();
     s.outdated = Optional.of(foreign);
     settlePending(Optional.of(foreign.version()));
     if (s.ownEpoch().isPresent()) {
-      stepDown("the lease is of another cluster");
+      stepDown("the lease does not come from its own");
     }
   }
 
@@ -118,7 +119,7 @@ final class Turn {
 
   /** What the leader has is kept like what was read; only a read tells what to compare with. */
   void leaseHeard(Lease lease) {
-    if (s.remembered.filter(last -> !last.isOlderThan(lease)).isEmpty()) {
+    if (s.remembered.filter(last -> !last.isOlderThan(lease) || lease.bypasses(last)).isEmpty()) {
       remember(lease);
       FollowerTurn.higherEpoch(this, lease.epoch());
     }
@@ -199,7 +200,7 @@ final class Turn {
     stopContending("somebody else was faster to write the lease");
     if (stillPending
         && current
-            .filter(seen -> s.isOutdated(seen.lease()) && !s.isForeign(seen.lease()))
+            .filter(seen -> s.isOutdated(seen.lease()) && s.whyNotToFollow(seen.lease()).isEmpty())
             .isPresent()) {
       isOfThePast(current.get());
     } else {

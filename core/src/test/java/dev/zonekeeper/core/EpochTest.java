@@ -106,6 +106,7 @@ class EpochTest {
     Memory kept = new Memory(Optional.of(lease(7).build()), 9);
     Play b = Play.started(B, Play.SETTINGS, kept).sees(lease(8).build());
     assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.STALE_EPOCH);
+    b.sees(lease(9).build());
     assertThat(b.standing().mayConfirm(9)).isEqualTo(Standing.MayConfirm.YES);
   }
 
@@ -113,6 +114,7 @@ class EpochTest {
   void nothingIsConfirmedInAnEpochBeforeItIsKept() {
     Play b = Play.follower(B, lease(7).build()).diskFull(true).on(new Event.HigherEpoch(8));
     assertThat(b.standing().mayConfirm(7)).isEqualTo(Standing.MayConfirm.STALE_EPOCH);
+    b.sees(lease(8).build());
     assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.NOT_NOW);
     b.diskFull(false).on(new Event.HigherEpoch(8));
     assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.YES);

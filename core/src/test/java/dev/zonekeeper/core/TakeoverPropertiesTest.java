@@ -99,10 +99,12 @@ class TakeoverPropertiesTest {
       long before = b.standing().knownEpoch();
       b.on(event);
       assertThat(b.standing().knownEpoch()).isGreaterThanOrEqualTo(before);
+      long kept = b.standing().keptEpoch();
+      boolean isSeen = b.standing().claim().lastLease().map(Lease::epoch).orElse(kept) == kept;
       for (long epoch = 1; epoch <= 5; epoch++) {
         boolean confirms = b.standing().mayConfirm(epoch) == Standing.MayConfirm.YES;
         assertThat(confirms)
-            .isEqualTo(b.role() instanceof Role.Following && epoch == b.standing().keptEpoch());
+            .isEqualTo(b.role() instanceof Role.Following && epoch == kept && isSeen);
       }
     }
   }

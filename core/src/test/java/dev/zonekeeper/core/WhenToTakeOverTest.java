@@ -236,6 +236,8 @@ class WhenToTakeOverTest {
     assertThat(b.standing().mayConfirm(7)).isEqualTo(Standing.MayConfirm.YES);
     assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.NOT_NOW);
     b.on(new Event.HigherEpoch(8));
+    assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.NOT_NOW);
+    b.sees(lease(8).build());
     assertThat(b.standing().mayConfirm(8)).isEqualTo(Standing.MayConfirm.YES);
   }
 

@@ -231,6 +231,38 @@ final class OutagesTest {
   }
 
   @Test
+  void an_older_lease_put_back_and_its_holder_started_while_all_that_know_better_are_down()
+      throws IOException {
+    LocalCluster cluster = EXTENSION.cluster();
+    String first = cluster.leader();
+    byte[] old = Files.readAllBytes(cluster.leaseFile());
+    List<String> others =
+        cluster.status().inSync().stream().filter(member -> !member.equals(first)).toList();
+    try (Writers writers = Writers.at(cluster)) {
+      cluster.kill(first, What.BOTH, Signal.KILL);
+      cluster.awaitStatus("another leads", s -> s.leader() != null && !s.leader().equals(first));
+      writers.awaitMore(SOME);
+      others.forEach(member -> cluster.kill(member, What.BOTH, Signal.STOP));
+      others.forEach(member -> cluster.kill(member, What.BOTH, Signal.KILL));
+      AtomicFile.locked(cluster.leaseFile(), () -> Files.write(cluster.leaseFile(), old));
+      cluster.start(first);
+      cluster.awaitStatus("it leads", s -> first.equals(s.leader()));
+
+      others.forEach(cluster::start);
+
+      cluster.awaitStatus(
+          "the others stay out",
+          s -> others.stream().allMatch(m -> s.member(m).why().contains("from an older lease")));
+      cluster
+          .zonekeeper("failover", "--force", "--accept-data-loss", "--to", others.getFirst())
+          .expect(0);
+      cluster.awaitStatus("all are in sync again", s -> s.inSync().size() == 3);
+      writers.awaitMore(SOME);
+      writers.stopAndCheck(cluster);
+    }
+  }
+
+  @Test
   void the_lease_deleted_while_everything_is_down() throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
     long epoch = cluster.status().epoch();

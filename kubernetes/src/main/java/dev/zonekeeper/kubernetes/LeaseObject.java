@@ -2,6 +2,7 @@ package dev.zonekeeper.kubernetes;
 
 import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -52,6 +53,7 @@ final class LeaseObject {
         Optional.of(String.join(",", new TreeSet<>(lease.primaries()))).filter(n -> !n.isEmpty()));
     put(annotations, Names.INVENTORIES, text(inventories(lease.inventories())));
     put(annotations, Names.FOUNDERS, text(lease.founders().toString()));
+    put(annotations, Names.LINEAGE, text(lease.lineage().toString()));
     put(annotations, Names.HANDOVER_TO, lease.handoverTo());
     put(annotations, Names.REVISION, Optional.of(Long.toString(lease.revision())));
     int transitions = transitions(lease.epoch());
@@ -104,7 +106,8 @@ final class LeaseObject {
           names(annotations.getOrDefault(Names.PRIMARIES, "")),
           text(annotations.get(Names.HANDOVER_TO)),
           inventories(annotations.getOrDefault(Names.INVENTORIES, "")),
-          Founders.parse(annotations.getOrDefault(Names.FOUNDERS, "")));
+          Founders.parse(annotations.getOrDefault(Names.FOUNDERS, "")),
+          Lineage.parse(annotations.getOrDefault(Names.LINEAGE, "")));
     } catch (IllegalArgumentException | DateTimeException wrong) {
       throw unreadable(name, "spec", wrong.getMessage(), wrong);
     }
@@ -144,7 +147,8 @@ final class LeaseObject {
         lease.primaries(),
         lease.handoverTo(),
         lease.inventories(),
-        lease.founders());
+        lease.founders(),
+        lease.lineage());
   }
 
   /** A lease that was deleted and made anew is another object, so it has another version. */

@@ -37,6 +37,9 @@ final class Names {
   /** Annotation of the lease: which cluster it is of, as incarnations with commas. */
   static final String FOUNDERS = PREFIX + "founders";
 
+  /** Annotation of the lease: which leases it comes from. */
+  static final String LINEAGE = PREFIX + "lineage";
+
   /** Annotation of the lease: who shall lead. May be set by hand. */
   static final String HANDOVER_TO = PREFIX + "handover-to";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -38,6 +39,18 @@ class LeaseObjectTest {
         LEASE.withInSync(Set.of()),
         LEASE.withInventories(
             Map.of(new MemberId("p-0", "a1"), 0L, new MemberId("p-0", "c3"), 1L << 40)),
+        new Lease(
+            LEASE.holder(),
+            7,
+            9,
+            LEASE.renewedAt(),
+            LEASE.duration(),
+            LEASE.inSync(),
+            LEASE.primaries(),
+            LEASE.handoverTo(),
+            Map.of(),
+            LEASE.founders(),
+            Lineage.parse("1.2/p-1/2,2.8/p-0/7")),
         LEASE.withEpoch(65536),
         LEASE.withEpoch(Integer.MAX_VALUE),
         LEASE.withEpoch(Integer.MAX_VALUE + 1L),

@@ -37,7 +37,7 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
   private final Duration tick;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition viewChanged = lock.newCondition();
-  private final Condition epochKept = lock.newCondition();
+  private final Condition epochLearnt = lock.newCondition();
   private volatile Standing standing;
   private volatile View view = new Nobody("it has just started");
   private volatile boolean closed;
@@ -132,8 +132,8 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
     Decision decision = Election.step(before, event, ticker.now());
     Standing after = decision.standing();
     standing = after;
-    if (before.keptEpoch() != after.keptEpoch()) {
-      tellKept();
+    if (before.learntEpoch() != after.learntEpoch()) {
+      tellLearnt();
     }
     if (!before.role().equals(after.role())) {
       LOG.info("{} -> {}: {}", before.role().inWords(), after.role().inWords(), after.why());
@@ -148,10 +148,10 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
     publish();
   }
 
-  private void tellKept() {
+  private void tellLearnt() {
     lock.lock();
     try {
-      epochKept.signalAll();
+      epochLearnt.signalAll();
     } finally {
       lock.unlock();
     }
@@ -232,15 +232,15 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
 
   @Override
   public void learn(long epoch, Duration atMost) throws InterruptedException {
-    if (standing.keptEpoch() >= epoch) {
+    if (standing.learntEpoch() >= epoch) {
       return;
     }
     post(new Event.HigherEpoch(epoch));
     long left = atMost.toNanos();
     lock.lock();
     try {
-      while (standing.keptEpoch() < epoch && left > 0 && !closed) {
-        left = epochKept.awaitNanos(left);
+      while (standing.learntEpoch() < epoch && left > 0 && !closed) {
+        left = epochLearnt.awaitNanos(left);
       }
     } finally {
       lock.unlock();

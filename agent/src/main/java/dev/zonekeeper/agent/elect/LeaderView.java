@@ -24,7 +24,7 @@ public interface LeaderView {
 
   /**
    * A message of that epoch has come in. Returns when this member would know of it after a crash,
-   * too, or the time is over; {@link #mayConfirm} tells which.
+   * too, and has seen its lease, or the time is over; {@link #mayConfirm} tells which.
    */
   void learn(long epoch, Duration atMost) throws InterruptedException;
 }

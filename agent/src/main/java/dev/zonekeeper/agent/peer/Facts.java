@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.zonekeeper.core.Claim;
 import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.dns.Sender;
 import java.time.Duration;
@@ -22,11 +23,11 @@ import java.util.stream.Stream;
  * hears the leader of that epoch), and for the case that the lease is gone {@code fresh}, {@code
  * contending}, {@code healthy}, {@code progress} (unless it is not known), {@code lease-epoch},
  * {@code lease-revision}, {@code lease-in-sync}, {@code lease-primaries}, {@code lease-founders},
- * and {@code wanted-primaries}, the primary set that its cluster file asks for. {@code kept-epoch}
- * and {@code kept-revision} say which edition of the lease is on its disk. {@code damaged} says
- * that its named could not load all that it had, {@code leaving} that it ends. {@code inventory} is
- * the number of the last one on its disk. {@code errand} asks for an access to the lease store, or
- * answers it.
+ * {@code lease-lineage}, and {@code wanted-primaries}, the primary set that its cluster file asks
+ * for. {@code kept-epoch} and {@code kept-revision} say which edition of the lease is on its disk.
+ * {@code damaged} says that its named could not load all that it had, {@code leaving} that it ends.
+ * {@code inventory} is the number of the last one on its disk. {@code errand} asks for an access to
+ * the lease store, or answers it.
  */
 public record Facts(Map<String, String> values) {
   /** The role of a member that only answers queries. */
@@ -61,6 +62,7 @@ public record Facts(Map<String, String> values) {
           values.put("lease-epoch", Long.toString(lease.epoch()));
           values.put("lease-revision", Long.toString(lease.revision()));
           values.put("lease-founders", lease.founders().toString());
+          values.put("lease-lineage", lease.lineage().toString());
           values.put("lease-primaries", text(lease.primaries()));
           values.put(
               "lease-in-sync",
@@ -179,7 +181,8 @@ public record Facts(Map<String, String> values) {
             names(values.getOrDefault("lease-primaries", "")),
             Optional.empty(),
             Map.of(),
-            founders()));
+            founders(),
+            Lineage.parse(values.getOrDefault("lease-lineage", ""))));
   }
 
   private static String text(Set<String> names) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -43,6 +44,7 @@ public final class LeaseJson {
         .forEach(
             m -> add(node.withArray("inventories"), m).put("number", lease.inventories().get(m)));
     node.put("founders", lease.founders().toString());
+    node.put("lineage", lease.lineage().toString());
     return node;
   }
 
@@ -80,7 +82,8 @@ public final class LeaseJson {
           primaries,
           text(node, "handoverTo"),
           inventories,
-          Founders.parse(text(node, "founders").orElse("")));
+          Founders.parse(text(node, "founders").orElse("")),
+          Lineage.parse(text(node, "lineage").orElse("")));
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new IOException("not a lease: " + e.getMessage(), e);
     }

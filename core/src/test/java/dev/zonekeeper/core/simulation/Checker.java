@@ -2,8 +2,10 @@ package dev.zonekeeper.core.simulation;
 
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ final class Checker {
   private final BitSet missing = new BitSet();
 
   private boolean lossIsExcused;
+  private final List<Runnable> atTheEnd = new ArrayList<>();
 
   Checker(Cluster cluster) {
     this.cluster = cluster;
@@ -48,6 +51,18 @@ final class Checker {
 
   boolean lossIsExcused() {
     return lossIsExcused;
+  }
+
+  /** That member still has at the end what was acknowledged until now, whatever is excused. */
+  void mustKeep(Node node) {
+    acknowledged.forEach((zone, updates) -> {
+      BitSet untilNow = (BitSet) updates.clone();
+      atTheEnd.add(() -> checkHolds(node, zone, untilNow, "before an older lease came back"));
+    });
+  }
+
+  void checkKept() {
+    atTheEnd.forEach(Runnable::run);
   }
 
   /** A client was told that its update is done. */

@@ -1,7 +1,9 @@
 package dev.zonekeeper.core.simulation;
 
 import static dev.zonekeeper.core.simulation.Clockwork.MILLI;
+import static dev.zonekeeper.core.simulation.Clockwork.SECOND;
 
+import dev.zonekeeper.core.Event;
 import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import java.util.List;
@@ -102,6 +104,42 @@ final class Misfortune {
                         cluster.store().putBack();
                         cluster.store().cutOff(leader.name(), false);
                       }));
+        });
+  }
+
+  /**
+   * A leader dies, others go on, and die too. It comes back first, to a backup of its own lease,
+   * and nobody is there to tell it. The others are started when it leads.
+   */
+  void homecomer() {
+    when(
+        () -> lease(l -> l.holder().isPresent() && l.inSync().size() == l.primaries().size()),
+        () -> {
+          Event.SeenLease backup = cluster.store().backup();
+          Node leader = cluster.node(backup.lease().holder().orElseThrow());
+          leader.crash();
+          when(() -> !isInSync(leader), () -> clock.after(SECOND, () -> comeHome(leader, backup)));
+        });
+  }
+
+  private void comeHome(Node leader, Event.SeenLease backup) {
+    when(
+        () -> cluster.nodes().stream().noneMatch(node -> node.disk().hasMarker()),
+        () -> {
+          cluster.nodes().forEach(Node::crash);
+          cluster.nodes().stream()
+              .filter(node -> isInSync(node) && keeps(node))
+              .forEach(cluster.checker()::mustKeep);
+          cluster.store().putBack(backup);
+          leader.start();
+          when(
+              () -> epoch() > backup.lease().epoch(),
+              () -> {
+                for (Node other : cluster.others(leader.name())) {
+                  cluster.store().cutOff(other.name(), clock.maybe(0.5));
+                  other.start();
+                }
+              });
         });
   }
 
@@ -229,7 +267,7 @@ final class Misfortune {
   private void forgottenEpoch(Node leader, Node next, Node forgets) {
     long before = epoch();
     forgets.disk().forgetful = true;
-    cluster.store().freeze(forgets.name(), true);
+    Event.SeenLease old = cluster.store().backup();
     cluster.store().cutOff(leader.name(), true);
     cut(leader, cluster.others(leader.name()));
     when(
@@ -239,6 +277,7 @@ final class Misfortune {
                 300 * MILLI,
                 () -> {
                   forgets.crash();
+                  cluster.store().freezeAt(forgets.name(), old);
                   cluster.network().heal();
                   cut(next, List.of(leader, forgets));
                   forgets.start();

@@ -34,8 +34,11 @@ enum PlantedMistake {
       "ZoneSerial there = confirmed.get(member);\n      if (there == null) {",
       "ZoneSerial there = confirmed.getOrDefault(member, lowest);\n      if (there == null) {"),
   /** A member confirms in an epoch that a crash makes it forget. */
-  CONFIRMS_BEFORE_THE_EPOCH_IS_KEPT(
-      "Standing", "boolean isKept = epoch <= kept.epoch();", "boolean isKept = true;"),
+  CONFIRMS_BEFORE_THE_EPOCH_IS_KEPT("Standing", "Math.min(kept.epoch(), seen)", "seen"),
+  /** A member confirms in an epoch before it has seen where its lease comes from. */
+  CONFIRMS_BEFORE_THE_LEASE_IS_SEEN("Standing", "Math.min(kept.epoch(), seen)", "kept.epoch()"),
+  /** A member follows whoever has a higher epoch, also one that took over an older lease. */
+  BELIEVES_ANY_HIGHER_EPOCH("Lineage", "term -> term.bypasses(other)", "term -> false"),
   /** Commits go on without a member although nobody else has kept that it is not in sync. */
   REMOVES_WITHOUT_A_WITNESS("WaitedFor", "members.addAll(t.s.leaving);", ""),
   /** A member joins whose copy of the lease names one that was taken out since. */

@@ -23,6 +23,11 @@ final class Scenario {
 
   private static final int BACKUP = 8;
 
+  /** The share of the runs in which that happens while all are down. */
+  private static final int OUTAGE_EVERY = 50;
+
+  private static final int OUTAGE = 43;
+
   private final Clockwork clock;
   private final Cluster cluster;
   private final boolean deletesLease;
@@ -55,6 +60,8 @@ final class Scenario {
       misfortune().begin();
     } else if (clock.seed() % BACKUP_EVERY == BACKUP && clock.maybe(0.3)) {
       misfortune().sleeper();
+    } else if (clock.seed() % OUTAGE_EVERY == OUTAGE) {
+      misfortune().homecomer();
     } else if (!cluster.membersChange()) {
       trouble();
     } else if (cluster.settings().minInSync() == 1 && clock.maybe(0.5)) {
@@ -70,6 +77,7 @@ final class Scenario {
     repair();
     clock.runUntil(writesEnd);
     clock.runUntil(writesEnd + SECOND);
+    cluster.checker().checkKept();
     if (!cluster.checker().lossIsExcused()) {
       checkEnd();
     }

@@ -21,7 +21,7 @@ class SimulationFindsPlantedMistakesTest {
     "ANYONE_MAY_TAKE_OVER, 3000, 932",
     "NAME_WITHOUT_INCARNATION, 50, 6",
     "JOINS_WITHOUT_CATCHING_UP, 50, 1",
-    "ANSWERS_FROM_AN_OLD_ZONE, 2000, 499",
+    "ANSWERS_FROM_AN_OLD_ZONE, 2000, 1498",
     "COMMITS_WITHOUT_EACH_CONFIRMATION, 50, 2",
     "CONFIRMS_BEFORE_THE_EPOCH_IS_KEPT, 200, 20",
     "RECOVERY_IGNORES_KNOWN_EPOCHS, 400, 155",
@@ -33,6 +33,8 @@ class SimulationFindsPlantedMistakesTest {
     "GOES_BY_ITS_OWN_FILE, 400, 4",
     "RECOVERY_GOES_BY_THE_NEWEST_COPY_ALONE, 1000, 49",
     "GOES_BY_AN_OLD_LEASE, 50, 1",
+    "BELIEVES_ANY_HIGHER_EPOCH, 400, 43",
+    "CONFIRMS_BEFORE_THE_LEASE_IS_SEEN, 400, 43",
     "WRITES_OVER_WITHOUT_A_WORD, 400, 18",
   })
   void aMistakeInTheCoreIsFound(PlantedMistake mistake, int runs, long first) throws Exception {
@@ -62,6 +64,6 @@ class SimulationFindsPlantedMistakesTest {
 
   @Test
   void eachMistakeIsTried() {
-    assertThat(PlantedMistake.values()).hasSize(19);
+    assertThat(PlantedMistake.values()).hasSize(21);
   }
 }

@@ -96,13 +96,24 @@ final class Store {
     }
   }
 
+  void freezeAt(String member, Event.SeenLease old) {
+    frozen.put(member, Optional.of(old));
+  }
+
   /** The store is restored from a backup: the lease is what it was some changes ago. */
   void putBack() {
     List<Event.SeenLease> old = past.stream().flatMap(Optional::stream).toList();
-    if (old.isEmpty()) {
-      return;
+    if (!old.isEmpty()) {
+      putBack(clock.oneOf(old));
     }
-    lease = Optional.of(clock.oneOf(old));
+  }
+
+  Event.SeenLease backup() {
+    return lease.orElseThrow();
+  }
+
+  void putBack(Event.SeenLease backup) {
+    lease = Optional.of(backup);
     restored = isOlder(lease.get().lease().edition(), newest()) ? lease : Optional.empty();
     life++;
     underWay.clear();
@@ -244,7 +255,7 @@ final class Store {
       return false;
     }
     if (proposal.isBlind()) {
-      cluster.checker().excuseLoss(); // there is no help against that but not to restore a lease
+      cluster.checker().excuseLoss(); // only those who know better keep what they have
     }
     put(proposal.next());
     return true;
