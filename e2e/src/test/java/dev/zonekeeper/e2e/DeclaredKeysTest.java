@@ -15,6 +15,8 @@ import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.ApiServer;
 import dev.zonekeeper.kubernetes.WithApiServer;
 import dev.zonekeeper.operator.cluster.ClusterWishes;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -450,6 +452,47 @@ class DeclaredKeysTest {
         .atMost(SOON)
         .until(() -> add(new UpdateKey(left), zone, "after", "A").contains(REFUSED));
     assertThat(Answers.at(member.address(), "before." + zone, "A")).isNotEmpty();
+  }
+
+  /** As GitOps does it: the new one is applied, and then the old one is pruned. */
+  @Test
+  void a_zone_keeps_its_records_when_its_resource_gets_another_name() {
+    String zone = "renamed.example";
+    String spec = "zoneName: %s, clusterRef: demo".formatted(zone);
+    operator.apply(manifest("DNSZone", "old-name", spec));
+    UpdateKey key = key("renamed", "grants: [{zoneRef: old-name}]");
+    await().atMost(SOON).until(() -> add(key, zone, "before", "A").contains(DONE));
+
+    operator.apply(manifest("DNSZone", "new-name", spec));
+    operator.awaitReason("DNSZone", "new-name", "DuplicateZone");
+    operator.delete("DNSZone", "old-name");
+    operator.awaitReason("DNSZone", "new-name", "Served");
+    operator.apply(manifest("UpdateKey", "renamed", "grants: [{zoneRef: new-name}]"));
+
+    await().atMost(SOON).until(() -> add(inSecret("renamed"), zone, "after", "A").contains(DONE));
+    assertThat(Answers.at(member.address(), "before." + zone, "A")).isNotEmpty();
+
+    operator.delete("UpdateKey", "renamed");
+    operator.delete("DNSZone", "new-name");
+    await().atMost(SOON).until(() -> member.dig(zone, "SOA").isEmpty());
+  }
+
+  /** No garbage collector runs here: the Secret is let go as by {@code --cascade=orphan}. */
+  @Test
+  void a_key_that_is_made_again_takes_the_secret_that_it_has_left() {
+    String spec = "grants: [{zoneRef: example}]";
+    key("orphan", spec);
+    operator.delete("UpdateKey", "orphan");
+    operator.awaitGone("UpdateKey", "orphan");
+    operator
+        .client()
+        .secrets()
+        .inNamespace(operator.namespace())
+        .withName("orphan")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
+
+    awaitAdding(key("orphan", spec), "orphan", DONE);
   }
 
   @Test

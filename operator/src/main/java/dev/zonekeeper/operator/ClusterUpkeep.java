@@ -57,6 +57,9 @@ final class ClusterUpkeep {
   /** After that objects are put right again though nobody has changed the resource. */
   private static final Duration REPEAT = Duration.ofMinutes(1);
 
+  /** So often an object is applied that others change meanwhile, as by writing its status. */
+  private static final int TRIES = 10;
+
   private final KubernetesClient client;
   private final Api api;
   private final Events events;
@@ -202,18 +205,20 @@ final class ClusterUpkeep {
     Optional<Obstacle> leaving = lease.flatMap(now -> beforePodsGo(plan, pods, now));
     for (HasMetadata object : objects.owned()) {
       if (!isPrimaries(object, plan)) {
-        HasMetadata _ = apply(object, false);
+        applyOwned(object, cluster);
       } else if (leaving.isEmpty()) {
         object.getMetadata().getAnnotations().put(MADE_OF, plan.digestOfPrimaries());
-        roll(plan, (StatefulSet) object, primaries, lease);
+        partition(plan, (StatefulSet) object, primaries, lease);
+        applyOwned(object, cluster);
       }
     }
     objects.unwanted().forEach(one -> client.resource(one).delete());
     return leaving;
   }
 
-  /** Applies the primaries' set; other pods than it has begin with as few as can be. */
-  private void roll(ClusterPlan plan, StatefulSet next, StatefulSet now, Optional<Lease> lease) {
+  /** Other pods than the primaries' set has begin with as few as can be. */
+  private void partition(
+      ClusterPlan plan, StatefulSet next, StatefulSet now, Optional<Lease> lease) {
     // Pods without a set may have the only copies.
     if (now != null || (lease.isPresent() && !plan.hasVolumes())) {
       int partition =
@@ -222,7 +227,37 @@ final class ClusterUpkeep {
               : Rollout.partition(now);
       next.getSpec().getUpdateStrategy().getRollingUpdate().setPartition(partition);
     }
-    HasMetadata _ = apply(next, false);
+  }
+
+  /**
+   * The resource may have been deleted with {@code --cascade=orphan} since it was read. An object
+   * that was let go, and named it as its owner again, would be collected, and its pods with it.
+   */
+  private void applyOwned(HasMetadata object, Bind9Cluster owner) {
+    for (int left = TRIES; ; left--) {
+      HasMetadata there = client.resource(object).get();
+      if ((there == null || !there.hasOwnerReferenceFor(owner)) && isDeleted(owner)) {
+        return;
+      }
+      object
+          .getMetadata()
+          .setResourceVersion(there == null ? null : there.getMetadata().getResourceVersion());
+      try {
+        HasMetadata _ = apply(object, false);
+        return;
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || left == 1) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private boolean isDeleted(Bind9Cluster cluster) {
+    Bind9Cluster now = client.resource(cluster).get();
+    return now == null
+        || now.isMarkedForDeletion()
+        || !now.getMetadata().getUid().equals(cluster.getMetadata().getUid());
   }
 
   /**

@@ -23,6 +23,8 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -372,6 +374,11 @@ final class Clusters {
       }
       Map<Name, String> ids = new HashMap<>();
       if (owner == Owner.THIS) {
+        Optional<DnsZone> heir = heirOf(zone, place);
+        if (heir.isPresent()) {
+          leave(zone, heir.get());
+          return Optional.empty();
+        }
         List<DnsZone> others = goingFrom(place, cluster);
         deletions.checkAreAll(Stream.concat(Stream.of(zone), others.stream()).toList());
         others.forEach(other -> ids.put(ZoneClaims.name(other), id(other)));
@@ -384,7 +391,37 @@ final class Clusters {
     }
   }
 
-  /** Those that are being deleted, and still have their zones there. */
+  /**
+   * The resource of the same namespace that waits for the zone: to GitOps a new name is a new
+   * resource, and the deletion of the old one. Not one that asks for other content.
+   */
+  private Optional<DnsZone> heirOf(DnsZone zone, Place place) {
+    Name name = ZoneClaims.name(zone);
+    return resources
+        .in(zone.getMetadata().getNamespace(), DnsZone.class)
+        .filter(other -> !other.isMarkedForDeletion() && placeWas(other).isEmpty())
+        .filter(other -> asksFor(other, place) && ZoneClaims.name(other).equals(name))
+        .filter(other -> annotation(other).stream().allMatch(id(zone)::equals))
+        .filter(other ->
+            other.getSpec().importFrom() == null
+                || other.getSpec().importFrom().equals(zone.getSpec().importFrom()))
+        .min(
+            Comparator.comparing((DnsZone other) -> annotation(other).isEmpty())
+                .thenComparing(other -> other.getMetadata().getCreationTimestamp())
+                .thenComparing(other -> other.getMetadata().getUid()));
+  }
+
+  private void leave(DnsZone zone, DnsZone heir) {
+    LOG.info("{} is left to DNSZone {}", zone.getSpec().zoneName(), heir.getMetadata().getName());
+    var _ =
+        client
+            .resource(heir)
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(ID, id(zone)));
+  }
+
+  /** Those that are being deleted, still have their zones there, and leave them to nobody. */
   private List<DnsZone> goingFrom(Place place, ClusterWishes cluster)
       throws IOException, ConfigException {
     Map<Name, String> there = cluster.ids();
@@ -394,6 +431,7 @@ final class Clusters {
         .filter(zone ->
             zone.hasFinalizer(ZonekeeperOperator.FINALIZER)
                 && id(zone).equals(there.get(ZoneClaims.name(zone))))
+        .filter(zone -> heirOf(zone, place).isEmpty())
         .toList();
   }
 

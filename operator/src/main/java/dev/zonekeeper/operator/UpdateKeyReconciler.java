@@ -440,7 +440,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private void checkOwn(UpdateKey key, String name) throws NotReady {
     Secret there =
         client.secrets().inNamespace(key.getMetadata().getNamespace()).withName(name).get();
-    if (there != null && !isOf(key, there)) {
+    if (there != null && !isOf(key, there) && !isOrphanOf(key, there)) {
       throw new NotReady(
           "SecretTaken", "secretName: there is a Secret %s that is not this key's".formatted(name));
     }
@@ -449,6 +449,12 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private static boolean isOf(UpdateKey key, Secret secret) {
     return secret.getMetadata().getOwnerReferences().stream()
         .anyMatch(owner -> owner.getUid().equals(key.getMetadata().getUid()));
+  }
+
+  /** As after the resource was deleted with {@code --cascade=orphan}, and applied again. */
+  private static boolean isOrphanOf(UpdateKey key, Secret secret) {
+    return secret.getMetadata().getOwnerReferences().isEmpty()
+        && Labelled.value(key).equals(secret.getMetadata().getLabels().get(OF_KEY));
   }
 
   /** The one of before, when the key is in another one now. */
