@@ -477,6 +477,33 @@ class DeclaredKeysTest {
     await().atMost(SOON).until(() -> member.dig(zone, "SOA").isEmpty());
   }
 
+  /** So it is with a resource that comes back from a backup, and whose zone was kept before. */
+  @Test
+  void a_zone_that_is_there_already_takes_updates_though_nothing_is_imported() throws Exception {
+    String zone = "there.example";
+    operator.stop(); // else it would know of it half a minute later
+    try (Api asCommand = Api.of(operator.client().getConfiguration(), SOON)) {
+      new ClusterWishes(asCommand, "keys", "demo", List::of, List::of, () -> {})
+          .ownZone(
+              new ClusterWishes.Wanted(Name.fromString(zone + "."), "by-hand", "dns", List.of()));
+    } finally {
+      operator.start();
+    }
+
+    operator.apply(
+        OperatorOnApi.zoneFile("there", "old 60 A 192.0.2.9\n"),
+        manifest(
+            "DNSZone",
+            "there",
+            "zoneName: %s, clusterRef: demo, importFrom: {configMap: {name: there, key: zone}}"
+                .formatted(zone)));
+
+    UpdateKey key = key("there", "grants: [{zoneRef: there}]");
+    await().atMost(SOON).until(() -> add(key, zone, "new", "A").contains(DONE));
+    operator.awaitEvent("there", "NotImported", "the zone was there already");
+    assertThat(Answers.at(member.address(), "old." + zone, "A")).isEmpty();
+  }
+
   /** No garbage collector runs here: the Secret is let go as by {@code --cascade=orphan}. */
   @Test
   void a_key_that_is_made_again_takes_the_secret_that_it_has_left() {

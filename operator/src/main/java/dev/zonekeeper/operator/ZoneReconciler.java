@@ -308,8 +308,13 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       return status(zone).imported();
     }
     if (!target.isMade()) {
-      throw new NotReady(
-          "ImportFailed", "importFrom: the zone was there already, and stays what it is");
+      String why = "importFrom: the zone was there already, and stays what it is";
+      if (target.address().isPresent()) {
+        throw new NotReady("ImportFailed", why);
+      }
+      // As when the resource comes back from a backup: its clients must get their keys.
+      events.tell(zone, true, "NotImported", why);
+      return false;
     }
     Optional<Missing> missing = imports.bring(zone, name, target.server());
     note(zone, context, at(zone, target, true, kept(zone)));

@@ -3,7 +3,9 @@ package dev.zonekeeper.agent.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.core.Claim;
+import dev.zonekeeper.core.Founders;
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +104,10 @@ class FactsTest {
         Instant.EPOCH,
         Duration.ofSeconds(1),
         Set.of(A, new MemberId("b", "2")),
-        Optional.empty());
+        Set.of(),
+        Optional.empty(),
+        Map.of(),
+        Founders.UNKNOWN,
+        Lineage.parse("1.7/b/2,2.30/a/6"));
   }
 }

@@ -139,7 +139,7 @@ public record Changes(
     Set<String> own = Set.of(plan.name() + "-cluster-key", plan.name() + "-keys");
     return when(
             !mounted.equals(own),
-            "the cluster has keys in Secrets of its own (%s); copy them into %s, let the chart use those, and then let the resource have it"
+            "the cluster has keys in Secrets of its own (%s); copy them into %s, name those as existingSecret in an upgrade of the chart, and then let the resource have it"
                 .formatted(String.join(", ", mounted), String.join(", ", own)))
         .or(() ->
             when(
