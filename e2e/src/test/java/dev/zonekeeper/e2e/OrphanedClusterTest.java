@@ -10,12 +10,14 @@ import dev.zonekeeper.kubernetes.WithApiServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** {@code kubectl delete --cascade=orphan}. The test does what the garbage collector would. */
 @WithApiServer
 class OrphanedClusterTest {
   private static final String NAMESPACE = "orphans";
+  private static final int ROUNDS = 4;
 
   private final ApiServer api;
 
@@ -27,7 +29,7 @@ class OrphanedClusterTest {
   void what_was_let_go_while_the_operator_was_at_work_gets_no_owner_that_is_gone()
       throws IOException {
     try (OperatorOnApi operator = OperatorOnApi.in(api, NAMESPACE)) {
-      for (int round = 0; round < 3; round++) {
+      for (int round = 0; round < ROUNDS; round++) {
         String name = "left-" + round;
         var primaries =
             operator
@@ -40,20 +42,19 @@ class OrphanedClusterTest {
         await().atMost(SOON).until(() -> primaries.get() != null);
         operator.awaitSeen(NAMESPACE, "Bind9Cluster", name);
 
-        operator.apply(manifest("Bind9Cluster", name, "secondary: {replicas: 2}"));
+        // It applies all objects again then: this one first, the pods' sets last.
+        var service = operator.client().services().inNamespace(NAMESPACE).withName(name + "-rw");
+        service.delete();
+        await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> service.get() != null);
         operator.delete("Bind9Cluster", name);
         primaries.patch(
             PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
-
-        // Resources of one name are worked on one after the other, and this one owns nothing.
-        operator.apply(
-            manifest(
-                "Bind9Cluster",
-                name,
-                "external: {address: 192.0.2.1, keySecret: {name: none, key: key}}"));
-        operator.awaitSeen(NAMESPACE, "Bind9Cluster", name);
-        assertThat(primaries.get().getMetadata().getOwnerReferences()).isEmpty();
       }
+      // By now it has long been through with the first ones.
+      assertThat(operator.client().apps().statefulSets().inNamespace(NAMESPACE).list().getItems())
+          .filteredOn(set -> set.getMetadata().getName().endsWith("-primary"))
+          .hasSize(ROUNDS)
+          .allSatisfy(set -> assertThat(set.getMetadata().getOwnerReferences()).isEmpty());
     }
   }
 }
