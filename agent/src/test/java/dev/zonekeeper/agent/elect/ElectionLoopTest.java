@@ -77,8 +77,13 @@ class ElectionLoopTest {
   }
 
   @Test
-  void aMemberConfirmsInTheEpochThatItHasLearntOnceThatIsKept() throws InterruptedException {
+  void aMemberConfirmsInTheEpochThatItHasLearntOnceItHasSeenItsLease() throws InterruptedException {
     see("b", 1);
+    election.learn(3, Duration.ofMillis(10));
+    election.awaitTaken();
+    assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
+
+    see("b", 3);
     election.learn(3, SECOND.multipliedBy(30));
 
     assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.YES);
@@ -89,6 +94,7 @@ class ElectionLoopTest {
   void anEpochThatCannotBeKeptIsNotConfirmedIn() throws InterruptedException {
     see("b", 1);
     diskFull = true;
+    see("b", 3);
     election.learn(3, Duration.ofMillis(10));
 
     assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
