@@ -42,12 +42,12 @@ sealed interface Takeover {
               + lease.inSyncNames()
               + (lease.inSyncNames().contains(s.self.name()) ? " with the data it has now" : "")
               + ", so it may not lead; "
-              + leaderOf(lease));
+              + leaderOf(s, lease, now));
     }
     if (!s.local.healthy()) {
       return new No(
           "its named does not answer or its disk is full or hangs, so it may not lead; "
-              + leaderOf(lease));
+              + leaderOf(s, lease, now));
     }
     Takeover whenReady = judgeTime(s, view, primaries, now);
     if (s.local.ready() || whenReady instanceof Ask) {
@@ -55,7 +55,7 @@ sealed interface Takeover {
     }
     String why =
         "a full transfer is under way, or its data may be damaged, so it may not lead; "
-            + leaderOf(lease);
+            + leaderOf(s, lease, now);
     return whenReady instanceof Yes ? new Hindered(why) : new No(why);
   }
 
@@ -69,7 +69,7 @@ sealed interface Takeover {
     if (!isWanted && !isUnchangedFor(s, view, 2)) {
       return new No(
           "the cluster file does not name it any more, so it leads only if nobody else does; "
-              + leaderOf(lease));
+              + leaderOf(s, lease, now));
     }
     if (lease.isHeldBy(s.self.name())) {
       return onceInformed(s, primaries, now, "the lease names it from a former life");
@@ -78,7 +78,7 @@ sealed interface Takeover {
       return released(s, view, primaries, now);
     }
     if (!s.suspectsLeader(now)) {
-      return new No("in sync; " + leaderOf(lease));
+      return new No("in sync; " + leaderOf(s, lease, now));
     }
     if (isUnchangedFor(s, view, 1) && isInformed(s, primaries, now)) {
       return new Yes("the lease of " + lease.holder().get() + " has expired and it is silent");
@@ -162,10 +162,17 @@ sealed interface Takeover {
             .count();
   }
 
-  private static String leaderOf(Lease lease) {
-    return lease
-        .holder()
-        .map(h -> h + " leads epoch " + lease.epoch())
-        .orElse("nobody leads since epoch " + lease.epoch());
+  /** A lease names its holder for as long as nobody else may take it, be that one long gone. */
+  private static String leaderOf(Standing s, Lease lease, Moment now) {
+    if (lease.holder().isEmpty()) {
+      return "nobody leads since epoch " + lease.epoch();
+    }
+    String holder = lease.holder().get();
+    if (holder.equals(s.self.name())) {
+      return "the lease of epoch " + lease.epoch() + " names it from a former life";
+    }
+    return s.suspectsLeader(now)
+        ? "it does not hear " + holder + ", who has the lease of epoch " + lease.epoch()
+        : holder + " leads epoch " + lease.epoch();
   }
 }

@@ -35,6 +35,14 @@ class WhoMayTakeOverTest {
   }
 
   @Test
+  void whoMayNotTakeOverDoesNotSayThatASilentHolderLeads() {
+    Play c = Play.started(C).sees(lease(7).heldBy("a").inSync(A, B).build());
+    assertThat(c.standing().why()).endsWith("a leads epoch 7");
+    c.afterMillis(60_000);
+    assertThat(c.standing().why()).endsWith("it does not hear a, who has the lease of epoch 7");
+  }
+
+  @Test
   void aMemberThatLostItsDiskIsNotInSyncWhateverItsNameIs() {
     Play c = Play.started(C).sees(lease(7).released().inSync(A, OLD_C).build());
     assertThat(c.role()).isEqualTo(new Role.Following());
@@ -46,6 +54,7 @@ class WhoMayTakeOverTest {
   void aHolderThatLostItsDiskDoesNotResumeItsLease() {
     Play c = Play.started(C).sees(lease(7).heldBy("c").inSync(A, OLD_C).build());
     assertThat(c.role()).isEqualTo(new Role.Following());
+    assertThat(c.standing().why()).endsWith("the lease of epoch 7 names it from a former life");
   }
 
   @Test
