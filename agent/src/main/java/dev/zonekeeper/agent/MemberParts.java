@@ -19,7 +19,6 @@ import dev.zonekeeper.cluster.config.ConfigWatch;
 import dev.zonekeeper.cluster.config.MemberSettings;
 import dev.zonekeeper.cluster.config.Timing;
 import dev.zonekeeper.cluster.lease.LeaseStore;
-import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.Memory;
 import dev.zonekeeper.core.Moment;
@@ -125,16 +124,18 @@ final class MemberParts implements AutoCloseable {
    * confirms may count: it is another incarnation than the primary that it was.
    */
   private boolean isStillNeeded() throws IOException {
-    Optional<Lease> kept = home.memory().lease();
-    if (kept.isEmpty()) {
+    Memory kept = home.memory();
+    if (kept.lease().isEmpty()) {
       return false;
     }
     boolean isInSync =
         surroundings
             .lease()
             .read()
-            .filter(now -> !now.lease().isOlderThan(kept.get()))
-            .map(now -> now.lease().isInSync(home.id()))
+            .map(LeaseStore.Versioned::lease)
+            .filter(now -> !kept.isAheadOf(now))
+            .filter(now -> !now.founders().areForeignTo(home.id().incarnation(), kept.founders()))
+            .map(now -> now.isInSync(home.id()))
             .orElse(home.wasInSync());
     if (!isInSync) {
       home.newIncarnation("it was a primary, and is a secondary");

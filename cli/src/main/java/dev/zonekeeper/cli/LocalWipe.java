@@ -1,11 +1,13 @@
 package dev.zonekeeper.cli;
 
+import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.ClusterStatus;
 import dev.zonekeeper.control.Folders;
 import dev.zonekeeper.control.MemberProcess;
 import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.StatusReader;
+import dev.zonekeeper.core.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -86,6 +88,7 @@ final class LocalWipe implements Callable<Integer> {
   }
 
   private void checkOthersHaveAll(String name) throws IOException, OperationFailed {
+    Memory kept = MemberHome.memoryIn(dir.folder().member(name).data()); // before the lease is read
     ClusterStatus now = status(name);
     // One that is not in sync may have a zone that a leader did without.
     boolean mayHaveAll =
@@ -94,6 +97,16 @@ final class LocalWipe implements Callable<Integer> {
     if (mayHaveAll && !isAnotherInSync(now, name) && !acceptDataLoss) {
       throw OperationFailed.refused(
           "%s may have the only copy of acknowledged updates: wait until another member is in sync, or give --accept-data-loss"
+              .formatted(name));
+    }
+    boolean knowsBetter =
+        now.lease()
+            .filter(lease -> !lease.founders().areForeignTo("", kept.founders()))
+            .filter(kept::isAheadOf)
+            .isPresent();
+    if (knowsBetter && !acceptDataLoss) {
+      throw OperationFailed.refused(
+          "%s may have acknowledged updates of which the lease knows nothing: see docs/operations/lease-deleted.md, or give --accept-data-loss"
               .formatted(name));
     }
     Optional<String> zone = now.zoneLastHeldBy(name);

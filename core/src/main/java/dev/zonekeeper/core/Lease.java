@@ -138,11 +138,32 @@ public record Lease(
   }
 
   /**
-   * Whether this lease does not come from the other, which is older, and may lack updates that were
-   * acknowledged under it.
+   * Whether this lease does not come from the other, which is of no later epoch, and may lack
+   * updates that were acknowledged under it.
    */
   boolean bypasses(Lease other) {
-    return lineage.bypassing(other).isPresent();
+    return bypassing(other).isPresent();
+  }
+
+  /** The term since which that is so. */
+  Optional<Lineage.Term> bypassing(Lease other) {
+    return epoch < other.epoch ? Optional.empty() : lineage.bypassing(other);
+  }
+
+  /**
+   * Whether an epoch may have had another leader on the way to the other lease, which is of no
+   * later one. The same serial may then be that of different zones.
+   */
+  boolean sharesEpochsWith(Lease other) {
+    return epoch >= other.epoch && lineage.sharesEpochsWith(other.lineage);
+  }
+
+  /** Whether this epoch is known to be that of another member. */
+  boolean isOfAnotherThan(String member) {
+    return holder
+        .or(() -> lineage.terms().reversed().stream().findFirst().map(Lineage.Term::leader))
+        .filter(leader -> !leader.equals(member))
+        .isPresent();
   }
 
   /** The names of the in-sync set, sorted. */
@@ -292,7 +313,7 @@ public record Lease(
     Lineage all =
         epoch == other.epoch
             ? other.lineage
-            : other.lineage.then(new Lineage.Term(other.edition(), holder.orElseThrow(), epoch));
+            : other.lineage.then(other.edition(), holder.orElseThrow(), epoch);
     return new Lease(
         holder,
         epoch,

@@ -20,29 +20,29 @@ public record Lineage(List<Term> terms) {
 
   private static final int KEPT = 16;
   private static final Pattern TERM =
-      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})/([^/]+)/(\\d{1,18})");
+      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})/([^/]+)/(\\d{1,18})(?:-(\\d{1,18}))?");
 
   /**
    * The epochs that one member led in a row.
    *
    * @param from the state of the lease that it went on from
-   * @param epoch the last of them
+   * @param first the first of them
+   * @param last the last of them
    */
-  public record Term(Lease.Edition from, String leader, long epoch) {
-    /**
-     * Whether that lease came after this term's start, and did not have its leader in sync: what
-     * was acknowledged under it, this leader may lack.
-     */
-    private boolean bypasses(Lease other) {
-      return from.isOlderThan(other.edition())
-          && other.epoch() < epoch
-          && !other.inSync().isEmpty() // a damaged one says nothing
-          && !other.inSyncNames().contains(leader);
+  public record Term(Lease.Edition from, String leader, long first, long last) {
+    /** Whether the other is this term, or its beginning. */
+    private boolean includes(Term other) {
+      return from.equals(other.from) && leader.equals(other.leader) && last >= other.last;
+    }
+
+    private boolean rivals(Term other) {
+      return !leader.equals(other.leader) && first <= other.last && other.first <= last;
     }
 
     @Override
     public String toString() {
-      return from.epoch() + "." + from.revision() + "/" + leader + "/" + epoch;
+      String epochs = first == last ? "" + last : first + "-" + last;
+      return from.epoch() + "." + from.revision() + "/" + leader + "/" + epochs;
     }
   }
 
@@ -60,29 +60,57 @@ public record Lineage(List<Term> terms) {
       }
       Lease.Edition from =
           new Lease.Edition(Long.parseLong(term.group(1)), Long.parseLong(term.group(2)));
-      terms.add(new Term(from, term.group(3), Long.parseLong(term.group(4))));
+      long first = Long.parseLong(term.group(4));
+      long last = term.group(5) == null ? first : Long.parseLong(term.group(5));
+      terms.add(new Term(from, term.group(3), first, last));
     }
     return new Lineage(terms);
   }
 
-  /** With one more term; the same leader's goes on. */
-  Lineage then(Term term) {
+  /** With one more epoch; the same leader's term goes on. */
+  Lineage then(Lease.Edition from, String leader, long epoch) {
     List<Term> all = new ArrayList<>(terms);
-    boolean goesOn = !all.isEmpty() && all.getLast().leader().equals(term.leader());
-    all.add(goesOn ? new Term(all.removeLast().from(), term.leader(), term.epoch()) : term);
+    boolean goesOn = !all.isEmpty() && all.getLast().leader().equals(leader);
+    Term begun = goesOn ? all.removeLast() : new Term(from, leader, epoch, epoch);
+    all.add(new Term(begun.from(), leader, begun.first(), epoch));
     return new Lineage(all.subList(Math.max(0, all.size() - KEPT), all.size()));
   }
 
   boolean leadsTo(long epoch) {
-    return !terms.isEmpty() && terms.getLast().epoch() == epoch;
+    return !terms.isEmpty() && terms.getLast().last() == epoch;
   }
 
-  /** The term whose leader went past that lease without being in sync by it, if there is one. */
+  /**
+   * The term that began before that lease, did not lead to it, and whose leader was not in sync by
+   * it: what was acknowledged under that lease, this leader may lack.
+   */
   Optional<Term> bypassing(Lease other) {
-    return terms.stream().filter(term -> term.bypasses(other)).findFirst();
+    return terms.stream()
+        .filter(term -> term.from().isOlderThan(other.edition()) && !mayHaveLedTo(term, other))
+        .filter(_ -> !other.inSync().isEmpty()) // a damaged one says nothing
+        .filter(term -> !other.inSyncNames().contains(term.leader()))
+        .findFirst();
   }
 
-  /** Such as {@code 1.52/b/2,2.97/a/4}: b went on from revision 52 of epoch 1, in epoch 2. */
+  /** Only before the lease's lineage begins is a lower epoch all that there is to go by. */
+  private static boolean mayHaveLedTo(Term term, Lease lease) {
+    List<Term> its = lease.lineage().terms();
+    long unknownUpTo = its.isEmpty() ? lease.epoch() : its.getFirst().from().epoch();
+    return term.last() <= unknownUpTo || its.stream().anyMatch(one -> one.includes(term));
+  }
+
+  /**
+   * Whether an epoch may have had one leader here and another there. Epochs are dealt out by the
+   * primary set, so two ways can meet in one if that has changed on either.
+   */
+  boolean sharesEpochsWith(Lineage other) {
+    return terms.stream().anyMatch(here -> other.terms.stream().anyMatch(here::rivals));
+  }
+
+  /**
+   * Such as {@code 1.52/b/2,2.97/a/4-10}: b went on from revision 52 of epoch 1, in epoch 2; then a
+   * led from epoch 4 to 10.
+   */
   @Override
   public String toString() {
     return terms.stream().map(Term::toString).collect(Collectors.joining(","));

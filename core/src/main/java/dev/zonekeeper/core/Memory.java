@@ -34,6 +34,14 @@ public record Memory(Optional<Lease> lease, long epoch) {
     return lease.map(Lease::founders).orElse(Founders.UNKNOWN);
   }
 
+  /**
+   * Whether updates may have been acknowledged of which that lease knows nothing: it is an older
+   * one, or goes on from such. Whom it names in sync says nothing of them.
+   */
+  public boolean isAheadOf(Lease other) {
+    return lease.filter(own -> other.isOlderThan(own) || other.bypasses(own)).isPresent();
+  }
+
   /** Whether the other is of the same epoch and the same state of the lease. */
   boolean saysTheSameAs(Memory other) {
     return epoch == other.epoch

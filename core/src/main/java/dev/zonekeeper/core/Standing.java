@@ -334,13 +334,24 @@ public final class Standing {
    * epoch is on the disk: after a restart it would listen to the leader before, and could be told
    * to throw away what it has confirmed.
    */
-  public MayConfirm mayConfirm(long epoch) {
+  MayConfirm mayConfirm(long epoch) {
     if (epoch < knownEpoch) {
       return MayConfirm.STALE_EPOCH;
     }
     return epoch <= learntEpoch() && role instanceof Role.Following
         ? MayConfirm.YES
         : MayConfirm.NOT_NOW;
+  }
+
+  /**
+   * The same for what that member asks. One that went on from an older lease may have come to an
+   * epoch that this member knows as another's.
+   */
+  public MayConfirm mayConfirm(String leader, long epoch) {
+    MayConfirm answer = mayConfirm(epoch);
+    boolean isAnothers =
+        remembered.filter(own -> own.epoch() == epoch && own.isOfAnotherThan(leader)).isPresent();
+    return answer == MayConfirm.YES && isAnothers ? MayConfirm.NOT_NOW : answer;
   }
 
   /**
@@ -365,14 +376,21 @@ public final class Standing {
           "its disk is of another cluster than the lease, so it takes no part; see"
               + " docs/operations/disk-of-another-cluster.md");
     }
-    return remembered.flatMap(own ->
-        state
-            .lineage()
-            .bypassing(own)
-            .map(term ->
-                "%s went on from an older lease, of epoch %d, and may lack what was acknowledged in epoch %d, when %s were in sync. So it keeps its data and takes no part; see docs/operations/lease-deleted.md"
-                    .formatted(
-                        term.leader(), term.from().epoch(), own.epoch(), own.inSyncNames())));
+    return remembered
+        .flatMap(own -> whyItMayLackUpdates(state, own))
+        .or(() ->
+            remembered
+                .filter(state::sharesEpochsWith)
+                .map(_ ->
+                    "it went another way than the cluster, in epochs that others may have led, too, so its serials say nothing. It takes no part until its disk is emptied; see docs/operations/lease-deleted.md"));
+  }
+
+  private static Optional<String> whyItMayLackUpdates(Lease state, Lease own) {
+    return state
+        .bypassing(own)
+        .map(term ->
+            "%s went on from an older lease, of epoch %d, and may lack what was acknowledged in epoch %d, when %s were in sync. So it keeps its data and takes no part; see docs/operations/lease-deleted.md"
+                .formatted(term.leader(), term.from().epoch(), own.epoch(), own.inSyncNames()));
   }
 
   /** The primary set: that of the newest lease, or while there was none that of the file. */

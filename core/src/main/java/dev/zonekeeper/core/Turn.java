@@ -119,7 +119,8 @@ final class Turn {
 
   /** What the leader has is kept like what was read; only a read tells what to compare with. */
   void leaseHeard(Lease lease) {
-    if (s.remembered.filter(last -> !last.isOlderThan(lease) || lease.bypasses(last)).isEmpty()) {
+    if (s.remembered.filter(last -> !last.isOlderThan(lease)).isEmpty()
+        && s.whyNotToFollow(lease).isEmpty()) {
       remember(lease);
       FollowerTurn.higherEpoch(this, lease.epoch());
     }

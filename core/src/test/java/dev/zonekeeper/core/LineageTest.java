@@ -8,6 +8,7 @@ import static dev.zonekeeper.core.Play.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.core.Standing.MayConfirm;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +58,7 @@ class LineageTest {
     for (int epoch = 8; epoch < 100; epoch++) {
       later = lease(epoch).heldBy(epoch < 90 ? "a" : "c").build().after(later);
     }
-    assertThat(later.lineage()).hasToString("4.10/a/89,89.10/c/99");
+    assertThat(later.lineage()).hasToString("4.10/a/7-89,89.10/c/90-99");
     assertThat(later.bypasses(LAST)).isTrue();
   }
 
@@ -70,6 +71,77 @@ class LineageTest {
     assertThat(taken.bypasses(lease(4).revision(9).inSync(A, B).build()))
         .as("it joined since")
         .isFalse();
+  }
+
+  /** By a set of four it is the turn of b in the epoch that a set of three gives to a. */
+  private static Lease withOneMore(long revision) {
+    return lease(7)
+        .heldBy("b")
+        .revision(revision)
+        .primaries("a", "b", "c", "d")
+        .inSync(B, C)
+        .build()
+        .after(LAST);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5, 50})
+  void itIsSeenWhenBothWaysHaveComeToOneEpoch(long revision) {
+    Play b = knowing(withOneMore(revision));
+    assertThat(b.standing().mayConfirm("a", 7))
+        .as("before the lease is read")
+        .isEqualTo(MayConfirm.NOT_NOW);
+
+    b.sees(BLIND).afterMillis(60_000);
+
+    assertThat(b.standing().mayConfirm("a", 7)).isEqualTo(MayConfirm.NOT_NOW);
+    assertThat(b.standing().why()).startsWith("a went on from an older lease");
+  }
+
+  @Test
+  void anEpochThatWasHandedOverIsStillItsLeaders() {
+    Lease released = withOneMore(50).withHolder(Optional.empty());
+    Play c = Play.started(C, Play.SETTINGS, Memory.of(released));
+
+    assertThat(c.standing().mayConfirm("a", 7)).isEqualTo(MayConfirm.NOT_NOW);
+    assertThat(c.standing().mayConfirm("b", 7)).isEqualTo(MayConfirm.YES);
+  }
+
+  @Test
+  void itIsSeenWhenTheNextLeaderHasTheNameOfOneThatWasInSync() {
+    Lease last = lease(11).heldBy("b").inSync(B, C).build().after(LAST);
+
+    Lease ofANewC = lease(12).heldBy("c").build().after(BLIND);
+
+    assertThat(knowing(last).sees(ofANewC).standing().why())
+        .startsWith("a went on from an older lease");
+  }
+
+  @Test
+  void whoHasLedAnEpochOfAnothersFollowsNobodyWithItsSerials() {
+    Lease next = lease(10).heldBy("b").inSync(B, C).build().after(withOneMore(50));
+
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(BLIND)).sees(next);
+
+    assertThat(a.standing().mayConfirm("b", 10)).isEqualTo(MayConfirm.NOT_NOW);
+    assertThat(a.standing().why()).contains("until its disk is emptied");
+  }
+
+  @Test
+  void whoHasLedOnlyEpochsOfItsOwnAndAcknowledgedNothingFollows() {
+    Lease next = lease(9).heldBy("c").inSync(B, C).build().after(LAST);
+
+    Play a = Play.started(A, Play.SETTINGS, Memory.of(BLIND)).sees(next);
+
+    assertThat(a.standing().mayConfirm("c", 9)).isEqualTo(MayConfirm.YES);
+  }
+
+  @Test
+  void aMemoryIsAheadOfAnOlderLeaseAndOfWhatComesFromOne() {
+    assertThat(Memory.of(LAST).isAheadOf(BACKUP)).isTrue();
+    assertThat(Memory.of(LAST).isAheadOf(BLIND)).isTrue();
+    assertThat(Memory.of(LAST).isAheadOf(LAST)).isFalse();
+    assertThat(Memory.of(LAST).isAheadOf(withOneMore(50))).isFalse();
   }
 
   @Test
@@ -125,7 +197,7 @@ class LineageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "4.10/a/7,", "4/a/7", "4.10/a/99999999999999999999"})
+  @ValueSource(strings = {"", "4.10/a/7,", "4/a/7", "4.10/a/7-", "4.10/a/99999999999999999999"})
   void textThatIsNoneSaysNothing(String text) {
     assertThat(Lineage.parse(text)).isEqualTo(Lineage.UNKNOWN);
   }

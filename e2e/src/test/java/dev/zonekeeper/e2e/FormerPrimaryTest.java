@@ -64,6 +64,36 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  void and_when_another_has_gone_on_from_an_older_lease() throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
+      ClusterStatus before = cluster.awaitWhole();
+      UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
+      InetSocketAddress second = before.member("primary-1").dnsAddress();
+      byte[] old = Files.readAllBytes(cluster.leaseFile());
+      leaveTheSecondAlone(cluster);
+      Updates.sendUntilTaken(second, () -> Updates.add(key, "kept.example.com", "192.0.2.1"));
+      makeSecondary(cluster);
+      cluster.down();
+      Files.write(cluster.leaseFile(), old);
+      cluster.start("primary-0");
+      cluster.awaitStatus("the stale one leads", s -> "primary-0".equals(s.leader()));
+
+      cluster.start("primary-1");
+
+      cluster.awaitStatus(
+          "it keeps its data", s -> s.member("primary-1").why().contains("from an older lease"));
+      cluster.zonekeeper("failover", "--force", "--accept-data-loss", "--to", "primary-1");
+      await("it has led, and handed its data over")
+          .atMost(LocalCluster.START)
+          .ignoreExceptions()
+          .until(() ->
+              Answers.at(before.member("primary-0").dnsAddress(), "kept.example.com", "A")
+                  .equals(List.of("192.0.2.1")));
+    }
+  }
+
+  @Test
   void one_that_an_older_file_still_names_keeps_no_other_from_starting_and_can_be_replaced()
       throws IOException {
     try (LocalCluster cluster =

@@ -253,6 +253,8 @@ final class OutagesTest {
       cluster.awaitStatus(
           "the others stay out",
           s -> others.stream().allMatch(m -> s.member(m).why().contains("from an older lease")));
+      assertThat(cluster.zonekeeper("local wipe", others.getFirst()).err())
+          .contains("of which the lease knows nothing");
       cluster
           .zonekeeper("failover", "--force", "--accept-data-loss", "--to", others.getFirst())
           .expect(0);

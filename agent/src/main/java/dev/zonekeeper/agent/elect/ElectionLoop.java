@@ -254,8 +254,8 @@ public final class ElectionLoop implements Leadership, LeaderView, AutoCloseable
   }
 
   @Override
-  public Standing.MayConfirm mayConfirm(long epoch) {
-    return standing.mayConfirm(epoch);
+  public Standing.MayConfirm mayConfirm(String leader, long epoch) {
+    return standing.mayConfirm(leader, epoch);
   }
 
   @Override

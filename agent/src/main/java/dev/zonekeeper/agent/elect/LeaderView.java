@@ -16,8 +16,8 @@ public interface LeaderView {
   /** The highest epoch heard of. */
   long knownEpoch();
 
-  /** Whether this member may confirm to the leader of that epoch. */
-  MayConfirm mayConfirm(long epoch);
+  /** Whether this member may confirm to that member, as the leader of that epoch. */
+  MayConfirm mayConfirm(String leader, long epoch);
 
   /** Whether the lease, as last seen, names this member in sync. */
   boolean isInSync();

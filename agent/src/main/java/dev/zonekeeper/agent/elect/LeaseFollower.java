@@ -73,7 +73,7 @@ public final class LeaseFollower implements LeaderView {
   }
 
   @Override
-  public MayConfirm mayConfirm(long epoch) {
+  public MayConfirm mayConfirm(String leader, long epoch) {
     return epoch < known.get() ? MayConfirm.STALE_EPOCH : MayConfirm.YES;
   }
 

@@ -216,7 +216,7 @@ public final class Follower {
   }
 
   private Optional<Confirmation> refusal(CommitRequest request) {
-    return switch (leader.mayConfirm(request.epoch())) {
+    return switch (leader.mayConfirm(request.from().member(), request.epoch())) {
       case YES -> Optional.empty();
       case NOT_NOW -> Optional.of(notYet(request, "this member does not follow now"));
       case STALE_EPOCH ->

@@ -81,13 +81,13 @@ class ElectionLoopTest {
     see("b", 1);
     election.learn(3, Duration.ofMillis(10));
     election.awaitTaken();
-    assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
+    assertThat(election.mayConfirm("b", 3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
 
     see("b", 3);
     election.learn(3, SECOND.multipliedBy(30));
 
-    assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.YES);
-    assertThat(election.mayConfirm(1)).isEqualTo(Standing.MayConfirm.STALE_EPOCH);
+    assertThat(election.mayConfirm("b", 3)).isEqualTo(Standing.MayConfirm.YES);
+    assertThat(election.mayConfirm("b", 1)).isEqualTo(Standing.MayConfirm.STALE_EPOCH);
   }
 
   @Test
@@ -97,12 +97,12 @@ class ElectionLoopTest {
     see("b", 3);
     election.learn(3, Duration.ofMillis(10));
 
-    assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
+    assertThat(election.mayConfirm("b", 3)).isEqualTo(Standing.MayConfirm.NOT_NOW);
 
     diskFull = false;
     election.learn(3, SECOND.multipliedBy(30));
 
-    assertThat(election.mayConfirm(3)).isEqualTo(Standing.MayConfirm.YES);
+    assertThat(election.mayConfirm("b", 3)).isEqualTo(Standing.MayConfirm.YES);
   }
 
   @Test

@@ -94,7 +94,7 @@ class UpstreamTest {
     }
 
     @Override
-    public MayConfirm mayConfirm(long epoch) {
+    public MayConfirm mayConfirm(String leader, long epoch) {
       throw new UnsupportedOperationException();
     }
 

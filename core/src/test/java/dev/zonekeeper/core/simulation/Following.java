@@ -109,7 +109,7 @@ final class Following {
   void confirm(String zone, ZoneSerial serial, long epoch, String leader, long taken) {
     life.event(new Event.CommitAsked(epoch));
     life.hearsOfEpoch(epoch);
-    switch (life.standing().mayConfirm(epoch)) {
+    switch (life.standing().mayConfirm(leader, epoch)) {
       case STALE_EPOCH -> {
         long known = life.standing().knownEpoch();
         cluster.network().send(life.name(), leader, there -> there.hearsOfEpoch(known));
@@ -153,7 +153,7 @@ final class Following {
   private void confirmWhatWasAsked(String zone) {
     Asked a = asked.get(zone);
     if (a != null
-        && life.standing().mayConfirm(a.epoch()) == Standing.MayConfirm.YES
+        && life.standing().mayConfirm(a.leader(), a.epoch()) == Standing.MayConfirm.YES
         && holds(zone, a.serial(), a.epoch())) {
       asked.remove(zone);
       sendConfirmation(zone, a);

@@ -38,7 +38,7 @@ enum PlantedMistake {
   /** A member confirms in an epoch before it has seen where its lease comes from. */
   CONFIRMS_BEFORE_THE_LEASE_IS_SEEN("Standing", "Math.min(kept.epoch(), seen)", "kept.epoch()"),
   /** A member follows whoever has a higher epoch, also one that took over an older lease. */
-  BELIEVES_ANY_HIGHER_EPOCH("Lineage", "term -> term.bypasses(other)", "term -> false"),
+  BELIEVES_ANY_HIGHER_EPOCH("Lineage", "!mayHaveLedTo(term, other)", "false"),
   /** Commits go on without a member although nobody else has kept that it is not in sync. */
   REMOVES_WITHOUT_A_WITNESS("WaitedFor", "members.addAll(t.s.leaving);", ""),
   /** A member joins whose copy of the lease names one that was taken out since. */
