@@ -229,6 +229,16 @@ class AdviceTest {
   }
 
   @Test
+  void it_does_not_take_a_later_epoch_for_more_where_the_cluster_may_have_gone_two_ways() {
+    assertThat(
+            lossAtFirst(
+                Set.of(new MemberId(SECOND.name(), "this-disk")),
+                having(FIRST, Map.of("a.test", 10L << 16)),
+                having(SECOND, Map.of("a.test", (6L << 16) + 230))))
+        .startsWith("demo-primary-1 has serials of another epoch");
+  }
+
+  @Test
   void it_names_one_that_is_in_sync_and_missing_from_the_cluster_file() {
     assertThat(lossAtFirst(Set.of(new MemberId("forgotten", "a-disk")), having(FIRST, Map.of())))
         .startsWith("forgotten had all that was acknowledged");

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.xbill.DNS.Name;
 
 /**
  * The whole cluster at one moment.
@@ -328,6 +329,13 @@ public record ClusterStatus(
   /** Whether the leader says that the zone takes no updates. */
   boolean isSignedElsewhere(String zone) {
     return carriedOut().filter(done -> done.signedElsewhere().contains(zone)).isPresent();
+  }
+
+  /** Whether the leader goes on with the zone, and says so, though the cluster file lacks it. */
+  boolean keeps(Name zone) {
+    return file.zone(zone).isEmpty()
+        && carriedOut().map(ClusterFileStatus::waitsFor).isPresent()
+        && leading().filter(one -> one.committed().containsKey(zone.toString(true))).isPresent();
   }
 
   /** Why nobody does what the cluster file asks for, or not yet, in a sentence. */

@@ -22,7 +22,10 @@ public final class Loss {
     Stream<String> ofMembers =
         status.members().stream()
             .filter(other -> !other.equals(chosen))
-            .flatMap(other -> Stream.of(more(other, chosen), untold(status, other, chosen)))
+            .flatMap(other ->
+                Stream.of(
+                    more(other, chosen).or(() -> apart(other, chosen)),
+                    untold(status, other, chosen)))
             .flatMap(Optional::stream);
     List<String> losses = Stream.concat(ofMembers, unasked(status, chosen)).toList();
     return losses.isEmpty()
@@ -43,6 +46,21 @@ public final class Loss {
                         Objects.toString(chosen.serials().get(zone.getKey()), "none")))
             .toList();
     return zones.isEmpty() ? Optional.empty() : Optional.of(other.name() + " has " + some(zones));
+  }
+
+  /** Where the cluster has gone two ways, a later serial does not include an earlier one. */
+  private static Optional<String> apart(MemberStatus other, MemberStatus chosen) {
+    boolean followsNoLease = other.mayLead() && other.inSync().isEmpty();
+    boolean isOfAnotherEpoch =
+        other.serials().entrySet().stream()
+            .anyMatch(zone ->
+                !new ZoneSerial(zone.getValue())
+                    .isOfEpochOf(new ZoneSerial(chosen.serials().get(zone.getKey()))));
+    return followsNoLease && isOfAnotherEpoch
+        ? Optional.of(
+            "%s has serials of another epoch and follows no lease: if it went on without knowing of %s (its why in the status tells), all that it has acknowledged since"
+                .formatted(other.name(), chosen.name()))
+        : Optional.empty();
   }
 
   private static boolean isLater(long serial, Long than) {

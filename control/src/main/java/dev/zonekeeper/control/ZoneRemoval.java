@@ -40,19 +40,22 @@ public final class ZoneRemoval {
     }
     FileChange change = new FileChange(waiting, place);
     change.awaitLeader();
-    if (named.isEmpty()) {
-      // Left from a removal that no leader saw: it takes out only what its file once had.
+    if (named.isPresent()) {
+      change.make(cluster -> {
+        if (!cluster.zone(zone).equals(named)) {
+          throw new ConfigException(
+              "zone %s was removed or replaced meanwhile; see: zone list"
+                  .formatted(zone.toString(true)));
+        }
+        return meant(without(cluster, zone));
+      });
+    }
+    if (named.isEmpty() || reader.read().keeps(zone)) {
+      // The leader takes out only what its file once had, and a kept zone when it is named again.
       change.make(
           cluster -> with(meant(cluster), new ClusterFile.Zone(zone, Optional.empty(), List.of())));
+      change.make(cluster -> meant(without(cluster, zone)));
     }
-    change.make(cluster -> {
-      if (named.isPresent() && !cluster.zone(zone).equals(named)) {
-        throw new ConfigException(
-            "zone %s was removed or replaced meanwhile; see: zone list"
-                .formatted(zone.toString(true)));
-      }
-      return meant(without(cluster, zone));
-    });
     waiting.until(
         () ->
             place.cluster().zone(zone).isPresent() // another one has been added since

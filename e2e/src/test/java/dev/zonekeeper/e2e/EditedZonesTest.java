@@ -236,6 +236,24 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  void one_that_is_kept_since_its_successor_cannot_begin_goes_by_command() throws Exception {
+    cluster.zonekeeper("zone add", zone).expect(0);
+    LocalCluster.edit(
+        cluster.dir().resolve("cluster.json"),
+        whole ->
+            whole
+                .withArray("zones")
+                .valueStream()
+                .filter(one -> one.path("name").asText().equals(zone))
+                .forEach(one -> ((ObjectNode) one).put("id", "next").put("seed", "seeds/none")));
+    awaitWords("the cluster keeps");
+
+    cluster.zonekeeper("zone remove", zone).expect(0);
+
+    assertThat(cluster.zonekeeper("zone list").expect(0).out()).doesNotContain(zone);
+  }
+
+  @Test
   void a_seed_stays_while_another_zone_has_it() throws Exception {
     Path seed = Files.copy(zoneFile("", 1), cluster.dir().resolve("seeds/shared.zone"));
     LocalCluster.edit(

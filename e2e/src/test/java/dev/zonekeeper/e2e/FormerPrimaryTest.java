@@ -70,8 +70,12 @@ final class FormerPrimaryTest {
       ClusterStatus before = cluster.awaitWhole();
       UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
       InetSocketAddress second = before.member("primary-1").dnsAddress();
+      if (!before.leader().equals("primary-1")) {
+        cluster.zonekeeper("switchover", "--to", "primary-1").expect(0);
+        cluster.awaitWhole();
+      }
       byte[] old = Files.readAllBytes(cluster.leaseFile());
-      leaveTheSecondAlone(cluster);
+      cluster.kill("primary-0", What.BOTH, Signal.KILL);
       Updates.sendUntilTaken(second, () -> Updates.add(key, "kept.example.com", "192.0.2.1"));
       makeSecondary(cluster);
       cluster.down();
