@@ -93,7 +93,10 @@ final class LocalWipe implements Callable<Integer> {
     // One that is not in sync may have a zone that a leader did without.
     boolean mayHaveAll =
         now.member(name).mayLead()
-            || now.lease().filter(lease -> lease.inSyncNames().contains(name)).isPresent();
+            || now.lease()
+                .or(kept::lease)
+                .filter(lease -> lease.inSyncNames().contains(name))
+                .isPresent();
     if (mayHaveAll && !isAnotherInSync(now, name) && !acceptDataLoss) {
       throw OperationFailed.refused(
           "%s may have the only copy of acknowledged updates: wait until another member is in sync, or give --accept-data-loss"

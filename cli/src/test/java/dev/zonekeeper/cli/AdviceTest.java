@@ -235,7 +235,7 @@ class AdviceTest {
                 Set.of(new MemberId(SECOND.name(), "this-disk")),
                 having(FIRST, Map.of("a.test", 10L << 16)),
                 having(SECOND, Map.of("a.test", (6L << 16) + 230))))
-        .startsWith("demo-primary-1 has serials of another epoch");
+        .startsWith("demo-primary-1 may have gone on without knowing of demo-primary-0");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.zonekeeper.control;
 import dev.zonekeeper.cluster.lease.LeaseStore;
 import dev.zonekeeper.cluster.status.MemberStatus;
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.core.MemberId;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,19 +104,20 @@ public final class ForcedFailover {
 
   private Lease next(
       Optional<Lease> now, ClusterStatus status, MemberStatus member, Duration duration) {
-    Set<MemberId> alone = Set.of(new MemberId(member.name(), member.incarnation()));
+    MemberId chosen = new MemberId(member.name(), member.incarnation());
     long known = status.members().stream().mapToLong(MemberStatus::epoch).max().orElse(0);
     long epoch = Math.max(known, now.map(Lease::epoch).orElse(0L)) + EPOCHS_AHEAD;
     long revision = now.map(Lease::revision).orElse(0L) + 1;
     return new Lease(
-        Optional.of(member.name()),
-        epoch,
-        revision,
-        clock.instant(),
-        now.map(Lease::duration).orElse(duration),
-        alone,
-        primaries(now.map(Lease::primaries).orElse(Set.of()), member.name()),
-        Optional.empty());
+            Optional.of(member.name()),
+            epoch,
+            revision,
+            clock.instant(),
+            now.map(Lease::duration).orElse(duration),
+            Set.of(chosen),
+            primaries(now.map(Lease::primaries).orElse(Set.of()), member.name()),
+            Optional.empty())
+        .withLineage(Lineage.forced(chosen, epoch));
   }
 
   /** With the member that shall lead; while no lease names any, its cluster file will. */

@@ -48,17 +48,22 @@ public final class Loss {
     return zones.isEmpty() ? Optional.empty() : Optional.of(other.name() + " has " + some(zones));
   }
 
-  /** Where the cluster has gone two ways, a later serial does not include an earlier one. */
+  /**
+   * Where the cluster has gone two ways, a later serial does not include an earlier one. Who does
+   * not follow the lease in the store names nobody in sync.
+   */
   private static Optional<String> apart(MemberStatus other, MemberStatus chosen) {
-    boolean followsNoLease = other.mayLead() && other.inSync().isEmpty();
     boolean isOfAnotherEpoch =
         other.serials().entrySet().stream()
             .anyMatch(zone ->
                 !new ZoneSerial(zone.getValue())
                     .isOfEpochOf(new ZoneSerial(chosen.serials().get(zone.getKey()))));
-    return followsNoLease && isOfAnotherEpoch
+    boolean mayBeApart =
+        other.inSync().isEmpty() != chosen.inSync().isEmpty()
+            || (other.inSync().isEmpty() && isOfAnotherEpoch);
+    return mayBeApart && other.mayLead() && !other.serials().isEmpty()
         ? Optional.of(
-            "%s has serials of another epoch and follows no lease: if it went on without knowing of %s (its why in the status tells), all that it has acknowledged since"
+            "%s may have gone on without knowing of %s (see the status), and have updates that no serial tells of"
                 .formatted(other.name(), chosen.name()))
         : Optional.empty();
   }

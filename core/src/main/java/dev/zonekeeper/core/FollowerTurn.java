@@ -154,7 +154,7 @@ final class FollowerTurn {
     if (t.s.storeAway) {
       return;
     }
-    Optional<String> staysOut = t.s.outdated.flatMap(there -> t.s.whyNotToFollow(there.lease()));
+    Optional<String> staysOut = t.s.whyItStaysOut();
     if (staysOut.isPresent()) {
       // Nor does it ask anybody: a member with an empty disk would believe its epoch.
       t.s.why = staysOut.get();

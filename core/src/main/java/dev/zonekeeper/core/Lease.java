@@ -161,7 +161,7 @@ public record Lease(
   /** Whether this epoch is known to be that of another member. */
   boolean isOfAnotherThan(String member) {
     return holder
-        .or(() -> lineage.terms().reversed().stream().findFirst().map(Lineage.Term::leader))
+        .or(() -> lineage.last().map(term -> term.leader().name()))
         .filter(leader -> !leader.equals(member))
         .isPresent();
   }
@@ -310,10 +310,18 @@ public record Lease(
 
   /** The same lease as that which its holder writes next after the other. */
   Lease after(Lease other) {
-    Lineage all =
-        epoch == other.epoch
-            ? other.lineage
-            : other.lineage.then(other.edition(), holder.orElseThrow(), epoch);
+    if (epoch == other.epoch) {
+      return withLineage(other.lineage);
+    }
+    MemberId leader =
+        inSync.stream()
+            .filter(member -> isHeldBy(member.name()))
+            .findAny()
+            .orElseGet(() -> new MemberId(holder.orElseThrow(), ""));
+    return withLineage(other.lineage.then(other.edition(), leader, epoch));
+  }
+
+  public Lease withLineage(Lineage all) {
     return new Lease(
         holder,
         epoch,

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
  * Which leases a lease comes from. A higher epoch alone does not say that its leader knew all that
  * came before: it may have taken over an older lease that a backup brought back.
  *
- * @param terms those of the last 16 leaders, the present one last. None before the first lease or a
- *     forced failover, nor before an epoch that an earlier version began
+ * @param terms those of the last 16 leaders, the present one last. None before the first lease, nor
+ *     before an epoch that an earlier version began
  */
 public record Lineage(List<Term> terms) {
   /** Of a lease that does not say. It may come from any. */
@@ -20,23 +20,37 @@ public record Lineage(List<Term> terms) {
 
   private static final int KEPT = 16;
   private static final Pattern TERM =
-      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})/([^/]+)/(\\d{1,18})(?:-(\\d{1,18}))?");
+      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})/([^/]+)/([^/]*)/(\\d{1,18})(?:-(\\d{1,18}))?");
 
   /**
    * The epochs that one member led in a row.
    *
    * @param from the state of the lease that it went on from
+   * @param leader with its incarnation: one that has lost its disk may be dealt the same epoch
+   *     again
    * @param first the first of them
    * @param last the last of them
    */
-  public record Term(Lease.Edition from, String leader, long first, long last) {
+  public record Term(Lease.Edition from, MemberId leader, long first, long last) {
+    /**
+     * A person has made its lease, from none. Nobody leads in that epoch: its holder begins the
+     * next.
+     */
+    private boolean isForced() {
+      return from.equals(Lease.Edition.NONE);
+    }
+
     /** Whether the other is this term, or its beginning. */
     private boolean includes(Term other) {
       return from.equals(other.from) && leader.equals(other.leader) && last >= other.last;
     }
 
     private boolean rivals(Term other) {
-      return !leader.equals(other.leader) && first <= other.last && other.first <= last;
+      return !isForced()
+          && !other.isForced()
+          && !leader.equals(other.leader)
+          && first <= other.last
+          && other.first <= last;
     }
 
     @Override
@@ -60,35 +74,68 @@ public record Lineage(List<Term> terms) {
       }
       Lease.Edition from =
           new Lease.Edition(Long.parseLong(term.group(1)), Long.parseLong(term.group(2)));
-      long first = Long.parseLong(term.group(4));
-      long last = term.group(5) == null ? first : Long.parseLong(term.group(5));
-      terms.add(new Term(from, term.group(3), first, last));
+      long first = Long.parseLong(term.group(5));
+      long last = term.group(6) == null ? first : Long.parseLong(term.group(6));
+      terms.add(new Term(from, new MemberId(term.group(3), term.group(4)), first, last));
     }
     return new Lineage(terms);
   }
 
+  /** Of the lease that a person gives to that member by force. */
+  public static Lineage forced(MemberId holder, long epoch) {
+    return UNKNOWN.then(Lease.Edition.NONE, holder, epoch);
+  }
+
   /** With one more epoch; the same leader's term goes on. */
-  Lineage then(Lease.Edition from, String leader, long epoch) {
+  Lineage then(Lease.Edition from, MemberId leader, long epoch) {
     List<Term> all = new ArrayList<>(terms);
-    boolean goesOn = !all.isEmpty() && all.getLast().leader().equals(leader);
-    Term begun = goesOn ? all.removeLast() : new Term(from, leader, epoch, epoch);
-    all.add(new Term(begun.from(), leader, begun.first(), epoch));
+    Term next = new Term(from, leader, epoch, epoch);
+    if (last().filter(one -> one.leader().equals(leader) && !one.isForced()).isPresent()
+        && !next.isForced()) {
+      Term begun = all.removeLast();
+      next = new Term(begun.from(), leader, begun.first(), epoch);
+    }
+    all.add(next);
     return new Lineage(all.subList(Math.max(0, all.size() - KEPT), all.size()));
   }
 
+  /**
+   * As a member has it whose data comes from the other. That of a forced lease does not say where
+   * the data of its holder comes from, so each goes on with its own, and they are compared when
+   * that one has taken over.
+   */
+  Lineage at(Lineage own) {
+    if (terms.size() != 1 || !terms.getFirst().isForced()) {
+      return this;
+    }
+    Term forced = terms.getFirst();
+    return own.last().equals(last())
+        ? own
+        : own.then(forced.from(), forced.leader(), forced.last());
+  }
+
+  Optional<Term> last() {
+    return terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast());
+  }
+
   boolean leadsTo(long epoch) {
-    return !terms.isEmpty() && terms.getLast().last() == epoch;
+    return last().filter(term -> term.last() == epoch).isPresent();
   }
 
   /**
    * The term that began before that lease, did not lead to it, and whose leader was not in sync by
-   * it: what was acknowledged under that lease, this leader may lack.
+   * it: what was acknowledged under that lease, this leader may lack. What came before a forced
+   * failover a person has accepted.
    */
   Optional<Term> bypassing(Lease other) {
-    return terms.stream()
+    return terms.reversed().stream()
+        .takeWhile(term -> !term.isForced())
+        .toList()
+        .reversed()
+        .stream()
         .filter(term -> term.from().isOlderThan(other.edition()) && !mayHaveLedTo(term, other))
         .filter(_ -> !other.inSync().isEmpty()) // a damaged one says nothing
-        .filter(term -> !other.inSyncNames().contains(term.leader()))
+        .filter(term -> !other.isInSync(term.leader()))
         .findFirst();
   }
 
@@ -100,16 +147,16 @@ public record Lineage(List<Term> terms) {
   }
 
   /**
-   * Whether an epoch may have had one leader here and another there. Epochs are dealt out by the
-   * primary set, so two ways can meet in one if that has changed on either.
+   * Whether an epoch may have had one leader here and another there. Two ways can meet in one if
+   * the primary set has changed on either, or a member has lost its disk.
    */
   boolean sharesEpochsWith(Lineage other) {
     return terms.stream().anyMatch(here -> other.terms.stream().anyMatch(here::rivals));
   }
 
   /**
-   * Such as {@code 1.52/b/2,2.97/a/4-10}: b went on from revision 52 of epoch 1, in epoch 2; then a
-   * led from epoch 4 to 10.
+   * Such as {@code 1.52/b/9f/2,2.97/a/c3/4-10}: b, as incarnation 9f, went on from revision 52 of
+   * epoch 1, in epoch 2; then a led from epoch 4 to 10.
    */
   @Override
   public String toString() {

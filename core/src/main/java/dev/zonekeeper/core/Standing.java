@@ -351,7 +351,14 @@ public final class Standing {
     MayConfirm answer = mayConfirm(epoch);
     boolean isAnothers =
         remembered.filter(own -> own.epoch() == epoch && own.isOfAnotherThan(leader)).isPresent();
-    return answer == MayConfirm.YES && isAnothers ? MayConfirm.NOT_NOW : answer;
+    return answer == MayConfirm.YES && (isAnothers || whyItStaysOut().isPresent())
+        ? MayConfirm.NOT_NOW
+        : answer;
+  }
+
+  /** Why it does not follow the lease in the store. */
+  Optional<String> whyItStaysOut() {
+    return outdated.flatMap(there -> whyNotToFollow(there.lease()));
   }
 
   /**
@@ -390,7 +397,8 @@ public final class Standing {
         .bypassing(own)
         .map(term ->
             "%s went on from an older lease, of epoch %d, and may lack what was acknowledged in epoch %d, when %s were in sync. So it keeps its data and takes no part; see docs/operations/lease-deleted.md"
-                .formatted(term.leader(), term.from().epoch(), own.epoch(), own.inSyncNames()));
+                .formatted(
+                    term.leader().name(), term.from().epoch(), own.epoch(), own.inSyncNames()));
   }
 
   /** The primary set: that of the newest lease, or while there was none that of the file. */

@@ -229,7 +229,8 @@ final class Turn {
 
   /** Takes a lease as the present one and gives up leading if it is somebody else's. */
   void adopt(Event.SeenLease seen) {
-    Lease lease = seen.lease();
+    Lineage before = s.remembered.map(Lease::lineage).orElse(Lineage.UNKNOWN);
+    Lease lease = seen.lease().withLineage(seen.lease().lineage().at(before));
     s.outdated = Optional.empty();
     boolean sameState = s.lease.filter(v -> v.version().equals(seen.version())).isPresent();
     if (sameState) {

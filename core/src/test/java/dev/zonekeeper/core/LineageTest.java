@@ -3,11 +3,13 @@ package dev.zonekeeper.core;
 import static dev.zonekeeper.core.Play.A;
 import static dev.zonekeeper.core.Play.B;
 import static dev.zonekeeper.core.Play.C;
+import static dev.zonekeeper.core.Play.OLD_C;
 import static dev.zonekeeper.core.Play.claim;
 import static dev.zonekeeper.core.Play.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.zonekeeper.core.Standing.MayConfirm;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +23,16 @@ class LineageTest {
   /** What a writes when it comes back to the backup, and nobody tells it better. */
   private static final Lease BLIND = Play.started(A).sees(BACKUP).nobodyKnowsMore().proposal();
 
+  private static final Lease FORCED_ON_A =
+      lease(107).heldBy("a").inSync(A).build().withLineage(Lineage.forced(A, 107));
+
   private static Play knowing(Lease last) {
     return Play.started(B, Play.SETTINGS, Memory.of(last));
   }
 
   @Test
   void whoTakesOverSaysFromWhich() {
-    assertThat(BLIND.lineage()).hasToString("4.10/a/7");
+    assertThat(BLIND.lineage()).hasToString("4.10/" + A + "/7");
   }
 
   @Test
@@ -58,7 +63,7 @@ class LineageTest {
     for (int epoch = 8; epoch < 100; epoch++) {
       later = lease(epoch).heldBy(epoch < 90 ? "a" : "c").build().after(later);
     }
-    assertThat(later.lineage()).hasToString("4.10/a/7-89,89.10/c/90-99");
+    assertThat(later.lineage()).hasToString("4.10/" + A + "/7-89,89.10/" + C + "/90-99");
     assertThat(later.bypasses(LAST)).isTrue();
   }
 
@@ -154,9 +159,42 @@ class LineageTest {
 
   @Test
   void aForcedFailoverIsFollowed() {
-    Play b = knowing(LAST).sees(BLIND).sees(lease(107).heldBy("a").inSync(A).build());
+    Play b = knowing(LAST).sees(BLIND).sees(FORCED_ON_A).sees(takenByForce());
 
-    assertThat(b.standing().mayConfirm(107)).isEqualTo(MayConfirm.YES);
+    assertThat(b.standing().mayConfirm("a", 109)).isEqualTo(MayConfirm.YES);
+    assertThat(knowing(LAST).sees(takenByForce()).standing().mayConfirm("a", 109))
+        .as("by one that was down")
+        .isEqualTo(MayConfirm.YES);
+  }
+
+  private static Lease takenByForce() {
+    return Play.started(A, Play.SETTINGS, Memory.of(BLIND))
+        .sees(FORCED_ON_A)
+        .nobodyKnowsMore()
+        .proposal();
+  }
+
+  @Test
+  void butNotWithSerialsOfAnEpochThatItsHolderHasLedToo() {
+    Play there = knowing(withOneMore(50)).sees(FORCED_ON_A).sees(takenByForce());
+    Play wasDown = knowing(withOneMore(50)).sees(takenByForce());
+
+    for (Play b : List.of(there, wasDown)) {
+      assertThat(b.standing().mayConfirm("a", 109)).isEqualTo(MayConfirm.NOT_NOW);
+      assertThat(b.standing().why()).contains("until its disk is emptied");
+    }
+  }
+
+  @Test
+  void aMemberThatHasLostItsDiskIsAnotherLeader() {
+    Lease first = lease(6).heldBy("c").inSync(B, OLD_C).build().after(BACKUP);
+    Lease again = lease(6).heldBy("c").inSync(A, C).build().after(BACKUP);
+
+    assertThat(again.bypasses(first)).isTrue();
+    assertThat(first.bypasses(again.next(again.renewedAt()))).isTrue();
+    assertThat(again.sharesEpochsWith(first)).isTrue();
+    assertThat(knowing(first).sees(again).standing().mayConfirm("c", 6))
+        .isEqualTo(MayConfirm.NOT_NOW);
   }
 
   @Test
@@ -197,7 +235,15 @@ class LineageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "4.10/a/7,", "4/a/7", "4.10/a/7-", "4.10/a/99999999999999999999"})
+  @ValueSource(
+      strings = {
+        "",
+        "4.10/a/7",
+        "4.10/a/x/7,",
+        "4/a/x/7",
+        "4.10/a/x/7-",
+        "4.10/a/x/99999999999999999999"
+      })
   void textThatIsNoneSaysNothing(String text) {
     assertThat(Lineage.parse(text)).isEqualTo(Lineage.UNKNOWN);
   }

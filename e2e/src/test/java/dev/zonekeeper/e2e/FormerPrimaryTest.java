@@ -130,6 +130,7 @@ final class FormerPrimaryTest {
       Folders.delete(cluster.folder("primary-0").resolve("data"));
       makeSecondary(cluster);
       Files.delete(cluster.leaseFile());
+      assertThat(cluster.zonekeeper("local wipe", "primary-1").err()).contains("the only copy");
 
       cluster.start("primary-0");
 

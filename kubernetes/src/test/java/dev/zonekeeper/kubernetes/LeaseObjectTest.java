@@ -50,7 +50,7 @@ class LeaseObjectTest {
             LEASE.handoverTo(),
             Map.of(),
             LEASE.founders(),
-            Lineage.parse("1.2/p-1/2,2.8/p-0/7")),
+            Lineage.parse("1.2/p-1/9f/2,2.8/p-0/c3/7")),
         LEASE.withEpoch(65536),
         LEASE.withEpoch(Integer.MAX_VALUE),
         LEASE.withEpoch(Integer.MAX_VALUE + 1L),

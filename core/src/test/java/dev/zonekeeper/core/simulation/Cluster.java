@@ -37,6 +37,9 @@ final class Cluster {
   private Consumer<Node> onFullTransfer = node -> {};
   private Consumer<Lease> onProposal = lease -> {};
 
+  /** Nothing goes wrong any more, and writes have to come back in time. */
+  boolean isRepaired;
+
   Cluster(Clockwork clock, Set<Mistake> mistakes) {
     this.clock = clock;
     this.mistakes = mistakes.isEmpty() ? EnumSet.noneOf(Mistake.class) : EnumSet.copyOf(mistakes);

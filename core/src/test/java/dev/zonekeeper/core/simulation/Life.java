@@ -253,7 +253,7 @@ final class Life {
           if (mine != order) {
             return;
           }
-          if (clock.maybe(0.03)) {
+          if (clock.maybe(0.03) && !cluster.isRepaired) {
             event(new Event.PromotionFailed(epoch, "bad luck"));
           } else {
             named.primary = true;

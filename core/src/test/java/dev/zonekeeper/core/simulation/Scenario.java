@@ -362,6 +362,7 @@ final class Scenario {
 
   private void repair() {
     clock.tell(() -> "everything is repaired");
+    cluster.isRepaired = true;
     cluster.network().heal();
     cluster.network().quality(0, 0, 0);
     cluster.store().away(false);

@@ -4,6 +4,7 @@ import static dev.zonekeeper.core.simulation.Clockwork.MILLI;
 import static dev.zonekeeper.core.simulation.Clockwork.SECOND;
 
 import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.MemberId;
 import dev.zonekeeper.core.Settings;
 import java.util.List;
 import java.util.Set;
@@ -80,6 +81,13 @@ final class Wishes {
   private boolean mayLead(Lease lease, Set<String> names) {
     return lease.inSync().stream()
         .filter(id -> names.contains(id.name()))
-        .anyMatch(id -> cluster.node(id.name()).disk().incarnation.equals(id.incarnation()));
+        .anyMatch(this::isStillThere);
+  }
+
+  /** One that has ended in a full transfer will begin as another incarnation. */
+  private boolean isStillThere(MemberId member) {
+    Node node = cluster.node(member.name());
+    return node.disk().incarnation.equals(member.incarnation())
+        && (node.isUp() || !node.disk().hasMarker());
   }
 }
