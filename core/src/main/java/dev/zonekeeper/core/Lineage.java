@@ -128,11 +128,9 @@ public record Lineage(List<Term> terms) {
    * failover a person has accepted.
    */
   Optional<Term> bypassing(Lease other) {
-    return terms.reversed().stream()
-        .takeWhile(term -> !term.isForced())
-        .toList()
-        .reversed()
-        .stream()
+    List<Term> sinceForced =
+        terms.reversed().stream().takeWhile(term -> !term.isForced()).toList().reversed();
+    return sinceForced.stream()
         .filter(term -> term.from().isOlderThan(other.edition()) && !mayHaveLedTo(term, other))
         .filter(_ -> !other.inSync().isEmpty()) // a damaged one says nothing
         .filter(term -> !other.isInSync(term.leader()))
