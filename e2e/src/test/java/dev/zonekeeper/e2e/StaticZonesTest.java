@@ -172,8 +172,13 @@ final class StaticZonesTest {
     return file + ".signed";
   }
 
+  /** One of BIND's tools. Signing 15,000 names takes 6 s of a processor that many tests share. */
   private Program.Outcome run(String command) {
-    return Program.of("sh", "-c", "PATH=$PATH:/usr/sbin " + command).in(folder).run().expect(0);
+    return Program.of("sh", "-c", "PATH=$PATH:/usr/sbin " + command)
+        .in(folder)
+        .within(Duration.ofMinutes(3))
+        .run()
+        .expect(0);
   }
 
   private String update(ClusterStatus status, String member) {
