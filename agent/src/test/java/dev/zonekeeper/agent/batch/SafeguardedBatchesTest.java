@@ -315,11 +315,8 @@ class SafeguardedBatchesTest extends WithBatches {
       throws Exception {
     String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
     byte[] update = Updates.deleting(names);
-    soa.has(texts(99, names));
-    assertThat(new Message(commit(update)).getRcode()).isEqualTo(Rcode.NOERROR);
-    sent.clear();
-
     soa.has(texts(100, names));
+
     byte[] answer = commit(update);
 
     assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.REFUSED);
@@ -328,6 +325,15 @@ class SafeguardedBatchesTest extends WithBatches {
         .isEqualTo(Rcode.NOERROR);
     assertThat(sent).isEmpty();
     assertThat(tooLarge).containsExactly(NamedFixture.ZONE);
+  }
+
+  /** In a zone of its own: what a look has found is remembered, and only updates add to that. */
+  @Test
+  void one_that_changes_a_few_less_is_taken() throws Exception {
+    String[] names = IntStream.range(0, 102).mapToObj(i -> "h" + i).toArray(String[]::new);
+    soa.has(texts(99, names));
+
+    assertThat(read(commit(Updates.deleting(names))).getRcode()).isEqualTo(Rcode.NOERROR);
   }
 
   /** Types that were deleted do not count; named would count them. */
