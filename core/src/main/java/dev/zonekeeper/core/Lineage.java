@@ -1,5 +1,6 @@
 package dev.zonekeeper.core;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public record Lineage(List<Term> terms) {
 
   private static final int KEPT = 16;
   private static final Pattern TERM =
-      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})/([^/]+)/([^/]*)/(\\d{1,18})(?:-(\\d{1,18}))?");
+      Pattern.compile(
+          "(\\d{1,18})\\.(\\d{1,18})/([^/]+)/([^/]*)/(\\d{1,18})(?:-(\\d{1,18})\\+(\\d{1,18}))?");
 
   /**
    * The epochs that one member led in a row.
@@ -30,8 +32,9 @@ public record Lineage(List<Term> terms) {
    *     again
    * @param first the first of them
    * @param last the last of them
+   * @param step all lie a multiple of this apart; 0 if there is one. Those between are of others
    */
-  public record Term(Lease.Edition from, MemberId leader, long first, long last) {
+  public record Term(Lease.Edition from, MemberId leader, long first, long last, long step) {
     /**
      * A person has made its lease, from none. Nobody leads in that epoch: its holder begins the
      * next.
@@ -46,16 +49,18 @@ public record Lineage(List<Term> terms) {
     }
 
     private boolean rivals(Term other) {
+      long both = gcd(step, other.step);
       return !isForced()
           && !other.isForced()
           && !leader.equals(other.leader)
           && first <= other.last
-          && other.first <= last;
+          && other.first <= last
+          && (both == 0 || (first - other.first) % both == 0);
     }
 
     @Override
     public String toString() {
-      String epochs = first == last ? "" + last : first + "-" + last;
+      String epochs = first == last ? "" + last : first + "-" + last + "+" + step;
       return from.epoch() + "." + from.revision() + "/" + leader + "/" + epochs;
     }
   }
@@ -76,7 +81,8 @@ public record Lineage(List<Term> terms) {
           new Lease.Edition(Long.parseLong(term.group(1)), Long.parseLong(term.group(2)));
       long first = Long.parseLong(term.group(5));
       long last = term.group(6) == null ? first : Long.parseLong(term.group(6));
-      terms.add(new Term(from, new MemberId(term.group(3), term.group(4)), first, last));
+      long step = term.group(7) == null ? 0 : Long.parseLong(term.group(7));
+      terms.add(new Term(from, new MemberId(term.group(3), term.group(4)), first, last, step));
     }
     return new Lineage(terms);
   }
@@ -89,11 +95,12 @@ public record Lineage(List<Term> terms) {
   /** With one more epoch; the same leader's term goes on. */
   Lineage then(Lease.Edition from, MemberId leader, long epoch) {
     List<Term> all = new ArrayList<>(terms);
-    Term next = new Term(from, leader, epoch, epoch);
+    Term next = new Term(from, leader, epoch, epoch, 0);
     if (last().filter(one -> one.leader().equals(leader) && !one.isForced()).isPresent()
         && !next.isForced()) {
       Term begun = all.removeLast();
-      next = new Term(begun.from(), leader, begun.first(), epoch);
+      long step = gcd(begun.step(), epoch - begun.last());
+      next = new Term(begun.from(), leader, begun.first(), epoch, step);
     }
     all.add(next);
     return new Lineage(all.subList(Math.max(0, all.size() - KEPT), all.size()));
@@ -112,6 +119,10 @@ public record Lineage(List<Term> terms) {
     return own.last().equals(last())
         ? own
         : own.then(forced.from(), forced.leader(), forced.last());
+  }
+
+  private static long gcd(long one, long other) {
+    return BigInteger.valueOf(one).gcd(BigInteger.valueOf(other)).longValueExact();
   }
 
   Optional<Term> last() {
@@ -153,8 +164,8 @@ public record Lineage(List<Term> terms) {
   }
 
   /**
-   * Such as {@code 1.52/b/9f/2,2.97/a/c3/4-10}: b, as incarnation 9f, went on from revision 52 of
-   * epoch 1, in epoch 2; then a led from epoch 4 to 10.
+   * Such as {@code 1.52/b/9f/2,2.97/a/c3/4-10+3}: b, as incarnation 9f, went on from revision 52 of
+   * epoch 1, in epoch 2; then a led every third epoch from 4 to 10.
    */
   @Override
   public String toString() {

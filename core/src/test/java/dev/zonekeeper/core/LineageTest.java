@@ -63,7 +63,7 @@ class LineageTest {
     for (int epoch = 8; epoch < 100; epoch++) {
       later = lease(epoch).heldBy(epoch < 90 ? "a" : "c").build().after(later);
     }
-    assertThat(later.lineage()).hasToString("4.10/" + A + "/7-89,89.10/" + C + "/90-99");
+    assertThat(later.lineage()).hasToString("4.10/" + A + "/7-89+1,89.10/" + C + "/90-99+1");
     assertThat(later.bypasses(LAST)).isTrue();
   }
 
@@ -139,6 +139,15 @@ class LineageTest {
     Play a = Play.started(A, Play.SETTINGS, Memory.of(BLIND)).sees(next);
 
     assertThat(a.standing().mayConfirm("c", 9)).isEqualTo(MayConfirm.YES);
+  }
+
+  @Test
+  void theEpochsBetweenThoseOfATermAreOfOthers() {
+    Lease again = lease(10).heldBy("a").build().after(BLIND);
+
+    assertThat(Lineage.parse(again.lineage().toString())).isEqualTo(again.lineage());
+    assertThat(again.sharesEpochsWith(lease(8).heldBy("b").build().after(LAST))).isFalse();
+    assertThat(again.sharesEpochsWith(lease(7).heldBy("c").build().after(LAST))).isTrue();
   }
 
   @Test

@@ -108,6 +108,6 @@ class FactsTest {
         Optional.empty(),
         Map.of(),
         Founders.UNKNOWN,
-        Lineage.parse("1.7/b/9f/2,2.30/a/c3/4-6"));
+        Lineage.parse("1.7/b/9f/2,2.30/a/c3/3-6+3"));
   }
 }
