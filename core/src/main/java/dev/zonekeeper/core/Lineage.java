@@ -32,7 +32,7 @@ public record Lineage(List<Term> terms) {
    *     again
    * @param first the first of them
    * @param last the last of them
-   * @param step all lie a multiple of this apart; 0 if there is one. Those between are of others
+   * @param step from one to the next; 0 if there is one. Those between are of others
    */
   public record Term(Lease.Edition from, MemberId leader, long first, long last, long step) {
     /**
@@ -43,13 +43,20 @@ public record Lineage(List<Term> terms) {
       return from.equals(Lease.Edition.NONE);
     }
 
+    private boolean continues(Term before) {
+      return leader.equals(before.leader)
+          && !isForced()
+          && !before.isForced()
+          && (before.step == 0 || first - before.last == before.step);
+    }
+
     /** Whether the other is this term, or its beginning. */
     private boolean includes(Term other) {
       return from.equals(other.from) && leader.equals(other.leader) && last >= other.last;
     }
 
     private boolean rivals(Term other) {
-      long both = gcd(step, other.step);
+      long both = BigInteger.valueOf(step).gcd(BigInteger.valueOf(other.step)).longValue();
       return !isForced()
           && !other.isForced()
           && !leader.equals(other.leader)
@@ -92,15 +99,13 @@ public record Lineage(List<Term> terms) {
     return UNKNOWN.then(Lease.Edition.NONE, holder, epoch);
   }
 
-  /** With one more epoch; the same leader's term goes on. */
+  /** With one more epoch; the same leader's term goes on while it does so in the same steps. */
   Lineage then(Lease.Edition from, MemberId leader, long epoch) {
     List<Term> all = new ArrayList<>(terms);
     Term next = new Term(from, leader, epoch, epoch, 0);
-    if (last().filter(one -> one.leader().equals(leader) && !one.isForced()).isPresent()
-        && !next.isForced()) {
+    if (last().filter(next::continues).isPresent()) {
       Term begun = all.removeLast();
-      long step = gcd(begun.step(), epoch - begun.last());
-      next = new Term(begun.from(), leader, begun.first(), epoch, step);
+      next = new Term(begun.from(), leader, begun.first(), epoch, epoch - begun.last());
     }
     all.add(next);
     return new Lineage(all.subList(Math.max(0, all.size() - KEPT), all.size()));
@@ -119,10 +124,6 @@ public record Lineage(List<Term> terms) {
     return own.last().equals(last())
         ? own
         : own.then(forced.from(), forced.leader(), forced.last());
-  }
-
-  private static long gcd(long one, long other) {
-    return BigInteger.valueOf(one).gcd(BigInteger.valueOf(other)).longValueExact();
   }
 
   Optional<Term> last() {
