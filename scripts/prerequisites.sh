@@ -82,7 +82,10 @@ apt_install() {
   for program in named nsd knotd pdns_server kea-dhcp4 kea-dhcp-ddns certbot nginx; do
     command -v "$program" >/dev/null || new_units="$new_units $(unit_of "$program")"
   done
-  if ! (
+  # In a group of processes of its own, so that it comes to its end when we are ended: a dpkg that is
+  # interrupted installs nothing any more, for anybody.
+  set -m
+  (
     if [ ! -e "$policy" ]; then
       trap 'rm -f "$policy"' EXIT
       trap 'exit 130' INT TERM HUP
@@ -94,9 +97,13 @@ apt_install() {
     fi
     export DEBIAN_FRONTEND=noninteractive
     [ -n "${apt_updated:-}" ] || apt-get update
+    # What apt-get asks for after an installation was interrupted all the same. It fails while another runs.
+    [ -z "$(ls /var/lib/dpkg/updates)" ] || dpkg --configure -a || true
     # A machine that has just booted may be installing updates.
     apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "$@"
-  ) >"$log" 2>&1 </dev/null; then
+  ) >"$log" 2>&1 </dev/null &
+  set +m
+  if ! wait "$!"; then
     tail -n 15 "$log" >&2
     rm -f "$log"
     return 1
