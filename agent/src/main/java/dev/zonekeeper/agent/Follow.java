@@ -98,6 +98,10 @@ final class Follow implements AutoCloseable {
     return follower;
   }
 
+  Resync resync() {
+    return resync;
+  }
+
   /** Whether this member may have confirmed changes that are nowhere any more. */
   boolean mayLackChanges() {
     return log.filter(ChangeLog::mayLackSome).isPresent();

@@ -1,10 +1,13 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.elect.LeaseFollower;
+import dev.zonekeeper.agent.follow.Provenance;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.peer.Facts;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.core.Lease;
+import dev.zonekeeper.core.Lineage;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Confirmation;
 import java.io.IOException;
@@ -90,6 +93,20 @@ final class SecondaryMember implements NamedKeeper.Listener {
       Thread.sleep(MemberZones.TRY_AGAIN);
       changes.execute(zones::makeUp);
     }
+  }
+
+  /** Tells from which leaders the zones are; to be made when this member has begun. */
+  Provenance provenance() throws IOException {
+    return new Provenance(
+        parts.settings().data().resolve("lineage"),
+        parts.home().memory().lease().map(Lease::lineage).orElse(Lineage.UNKNOWN),
+        follow.follower(),
+        follow.resync(),
+        parts.local(),
+        () -> {
+          zones.forget();
+          looking.isDue();
+        });
   }
 
   /** Answers a commit request; one for the catalog may change which zones there are. */

@@ -2,6 +2,7 @@ package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.elect.LeaseFollower;
 import dev.zonekeeper.agent.elect.LeaseKeeper;
+import dev.zonekeeper.agent.follow.Provenance;
 import dev.zonekeeper.agent.http.StatusServer;
 import dev.zonekeeper.agent.named.BadConfiguration;
 import dev.zonekeeper.agent.named.Growth;
@@ -15,6 +16,7 @@ import dev.zonekeeper.cluster.catalog.ZoneSpec;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.MemberSettings;
 import dev.zonekeeper.cluster.status.MemberStatus;
+import dev.zonekeeper.core.Lease;
 import dev.zonekeeper.dns.CommitRequest;
 import dev.zonekeeper.dns.Confirmation;
 import dev.zonekeeper.dns.Sender;
@@ -100,6 +102,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
     parts.files().renew(ZoneSpec.CATALOG);
     named.start();
     member.begin();
+    Provenance provenance = member.provenance();
     this.peerServer =
         DnsServer.start(
             parts.settings().everywhere(MemberSettings::peer),
@@ -142,6 +145,7 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
                   }
                 })
             ::run);
+    threads.start("provenance", () -> keep(provenance));
     threads.start("zones-again", member::makeUp);
     threads.start("show", this::show);
   }
@@ -158,6 +162,21 @@ final class SecondaryProcess implements MemberProcess, PeerServer.Services {
               member.facts().values(),
               QUESTION_LIMIT,
               facts -> facts.ownLease().ifPresent(leader::heard));
+    }
+  }
+
+  private void keep(Provenance provenance) throws InterruptedException {
+    while (!Thread.interrupted()) {
+      Optional<Lease> led = leader.lease().filter(now -> now.holder().isPresent());
+      try {
+        if (led.isPresent()) {
+          provenance.follow(led.get().lineage());
+        }
+      } catch (IOException e) {
+        LOG.warn("it cannot keep from which leaders its zones are: {}", e.getMessage());
+        Thread.sleep(MemberZones.TRY_AGAIN);
+      }
+      Thread.sleep(LEASE_LOOK);
     }
   }
 

@@ -1,13 +1,11 @@
 package dev.zonekeeper.cli;
 
-import dev.zonekeeper.agent.home.MemberHome;
 import dev.zonekeeper.control.ClusterFolder;
 import dev.zonekeeper.control.ClusterStatus;
 import dev.zonekeeper.control.Folders;
 import dev.zonekeeper.control.MemberProcess;
 import dev.zonekeeper.control.OperationFailed;
 import dev.zonekeeper.control.StatusReader;
-import dev.zonekeeper.core.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -88,13 +86,13 @@ final class LocalWipe implements Callable<Integer> {
   }
 
   private void checkOthersHaveAll(String name) throws IOException, OperationFailed {
-    Memory kept = MemberHome.memoryIn(dir.folder().member(name).data()); // before the lease is read
+    KeptLease kept = KeptLease.of(dir.folder(), name);
     ClusterStatus now = status(name);
     // One that is not in sync may have a zone that a leader did without.
     boolean mayHaveAll =
         now.member(name).mayLead()
             || now.lease()
-                .or(kept::lease)
+                .or(kept.memory()::lease)
                 .filter(lease -> lease.inSyncNames().contains(name))
                 .isPresent();
     if (mayHaveAll && !isAnotherInSync(now, name) && !acceptDataLoss) {
@@ -102,15 +100,8 @@ final class LocalWipe implements Callable<Integer> {
           "%s may have the only copy of acknowledged updates: wait until another member is in sync, or give --accept-data-loss"
               .formatted(name));
     }
-    boolean knowsBetter =
-        now.lease()
-            .filter(lease -> !lease.founders().areForeignTo("", kept.founders()))
-            .filter(kept::isAheadOf)
-            .isPresent();
-    if (knowsBetter && !acceptDataLoss) {
-      throw OperationFailed.refused(
-          "%s may have acknowledged updates of which the lease knows nothing: see docs/operations/lease-deleted.md, or give --accept-data-loss"
-              .formatted(name));
+    if (!acceptDataLoss) {
+      kept.checkNotAheadOf(now.lease(), "give --accept-data-loss");
     }
     Optional<String> zone = now.zoneLastHeldBy(name);
     if (zone.isPresent() && !acceptDataLoss) {

@@ -33,6 +33,11 @@ final class MemberRemove implements Callable<Integer> {
     if (!(place instanceof ClusterFolder folder)) {
       throw OperationFailed.refused(Scaling.toRemove(place.cluster(), place.named(name)));
     }
+    if (folder.cluster().member(name).isPresent()) {
+      KeptLease.of(folder, name)
+          .checkNotAheadOf(
+              folder.lease(), "first: local wipe %s --accept-data-loss".formatted(name));
+    }
     String rest =
         new MemberRemoval(folder, terminal, terminal.clock())
             .remove(name)

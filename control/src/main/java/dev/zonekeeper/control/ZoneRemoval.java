@@ -52,9 +52,9 @@ public final class ZoneRemoval {
     }
     if (named.isEmpty() || reader.read().keeps(zone)) {
       // The leader takes out only what its file once had, and a kept zone when it is named again.
-      change.make(
-          cluster -> with(meant(cluster), new ClusterFile.Zone(zone, Optional.empty(), List.of())));
-      change.make(cluster -> meant(without(cluster, zone)));
+      ClusterFile.Zone again = new ClusterFile.Zone(zone, Optional.empty(), List.of());
+      change.make(cluster -> with(meant(cluster), again));
+      change.make(cluster -> isReplaced(again, cluster) ? cluster : meant(without(cluster, zone)));
     }
     waiting.until(
         () ->
@@ -66,6 +66,10 @@ public final class ZoneRemoval {
     if (seed.isPresent()) {
       place.discardSeed(seed.get());
     }
+  }
+
+  private static boolean isReplaced(ClusterFile.Zone zone, ClusterFile cluster) {
+    return cluster.zone(zone.name()).filter(now -> !now.id().equals(zone.id())).isPresent();
   }
 
   private static ClusterFile meant(ClusterFile cluster) throws ConfigException {

@@ -116,7 +116,7 @@ public record Lineage(List<Term> terms) {
    * the data of its holder comes from, so each goes on with its own, and they are compared when
    * that one has taken over.
    */
-  Lineage at(Lineage own) {
+  public Lineage at(Lineage own) {
     if (terms.size() != 1 || !terms.getFirst().isForced()) {
       return this;
     }
@@ -128,6 +128,11 @@ public record Lineage(List<Term> terms) {
 
   Optional<Term> last() {
     return terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast());
+  }
+
+  /** Whether the other has come to a higher epoch. One that is unknown has come to none. */
+  public boolean endsBefore(Lineage other) {
+    return last().map(Term::last).orElse(0L) < other.last().map(Term::last).orElse(0L);
   }
 
   boolean leadsTo(long epoch) {
@@ -160,7 +165,7 @@ public record Lineage(List<Term> terms) {
    * Whether an epoch may have had one leader here and another there. Two ways can meet in one if
    * the primary set has changed on either, or a member has lost its disk.
    */
-  boolean sharesEpochsWith(Lineage other) {
+  public boolean sharesEpochsWith(Lineage other) {
     return terms.stream().anyMatch(here -> other.terms.stream().anyMatch(here::rivals));
   }
 

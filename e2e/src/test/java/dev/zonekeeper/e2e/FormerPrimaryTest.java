@@ -206,6 +206,54 @@ final class FormerPrimaryTest {
     }
   }
 
+  /** A primary that has lost its disk is dealt the epoch that it has led on the other way. */
+  @Test
+  void a_secondary_gets_the_zones_anew_that_it_has_from_a_former_primary_of_that_name()
+      throws IOException {
+    try (LocalCluster cluster =
+        LocalCluster.up("--primaries", "2", "--secondaries", "1", "--min-in-sync", "1")) {
+      ClusterStatus before = cluster.awaitWhole();
+      UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));
+      String twice = before.standbys().getFirst();
+      InetSocketAddress at = before.member(twice).dnsAddress();
+      InetSocketAddress secondary = before.member("secondary-0").dnsAddress();
+      byte[] old = Files.readAllBytes(cluster.leaseFile());
+      cluster.kill(before.leader(), What.BOTH, Signal.KILL);
+      cluster.awaitStatus("the other one leads", s -> twice.equals(s.leader()));
+      cluster.kill(twice, What.BOTH, Signal.KILL);
+      cluster.start(twice);
+      Updates.sendUntilTaken(at, () -> Updates.add(key, "one.example.com", "192.0.2.1"));
+      awaitName(secondary, "one.example.com");
+      long epoch = lease(cluster).epoch();
+      cluster.down();
+      Folders.delete(cluster.folder(twice).resolve("data"));
+      Files.write(cluster.leaseFile(), old);
+      cluster.start(before.leader());
+      cluster.start(twice);
+      cluster.awaitStatus(
+          "the stale one leads both",
+          s -> s.epoch() > before.epoch() && s.leader() != null && s.inSync().size() == 2);
+      Updates.sendUntilTaken(at, () -> Updates.add(key, "first.example.com", "192.0.2.2"));
+      cluster.zonekeeper("switchover", "--to", twice).expect(0);
+      Updates.sendUntilTaken(at, () -> Updates.add(key, "other.example.com", "192.0.2.2"));
+      assertThat(lease(cluster).epoch()).as("both ways have come to one epoch").isEqualTo(epoch);
+
+      cluster.start("secondary-0");
+
+      awaitName(secondary, "other.example.com");
+      assertThat(Answers.at(secondary, "one.example.com", "A")).isEmpty();
+      Updates.sendUntilTaken(at, () -> Updates.add(key, "next.example.com", "192.0.2.3"));
+      awaitName(secondary, "next.example.com");
+    }
+  }
+
+  private static void awaitName(InetSocketAddress server, String name) {
+    await(name)
+        .atMost(LocalCluster.HEALING)
+        .ignoreExceptions()
+        .until(() -> !Answers.at(server, name, "A").isEmpty());
+  }
+
   private static void force(LocalCluster cluster, String to) {
     cluster.awaitStatus("it can be given the lead", s -> s.member(to).healthy());
     cluster.zonekeeper("failover", "--force", "--accept-data-loss", "--to", to).expect(0);

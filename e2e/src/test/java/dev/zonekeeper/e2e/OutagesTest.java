@@ -255,6 +255,8 @@ final class OutagesTest {
           s -> others.stream().allMatch(m -> s.member(m).why().contains("from an older lease")));
       assertThat(cluster.zonekeeper("local wipe", others.getFirst()).err())
           .contains("of which the lease knows nothing");
+      assertThat(cluster.zonekeeper("member remove", others.getLast()).err())
+          .contains("of which the lease knows nothing");
       cluster
           .zonekeeper("failover", "--force", "--accept-data-loss", "--to", others.getFirst())
           .expect(0);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -56,6 +57,9 @@ public final class Follower {
 
   /** The zones, with their ids, for which that is kept after it has begun. */
   private final Map<Name, String> going = new HashMap<>();
+
+  /** Those whose serials say nothing of their content: see {@link Provenance}. */
+  private final Set<Name> doubted = ConcurrentHashMap.newKeySet();
 
   private Map<Name, String> inCatalog = Map.of();
   private boolean begun;
@@ -112,6 +116,7 @@ public final class Follower {
           isGivenUp = onLoss.test(zone.name());
         }
         zones.remove(zone.name()).drop();
+        doubted.remove(zone.name());
         isAnyGone = true;
       }
     }
@@ -192,6 +197,9 @@ public final class Follower {
     if (zone == null || !(request.zoneId().isEmpty() || request.zoneId().equals(zone.id()))) {
       return notYet(request, "zone " + request.zone() + " is not configured here yet");
     }
+    if (doubted.contains(request.zone())) {
+      return notYet(request, "it has to be transferred anew");
+    }
     long asked = System.nanoTime();
     Optional<ZoneSerial> held = zone.hold(request, patience);
     nanosToConfirm.add(System.nanoTime() - asked);
@@ -244,6 +252,21 @@ public final class Follower {
         self.get(),
         Confirmation.Verdict.NOT_YET,
         why);
+  }
+
+  /** Nothing is confirmed of the zones that are here now, until they are trusted. */
+  synchronized void doubtAll() {
+    doubted.addAll(zones.keySet());
+  }
+
+  Set<Name> doubted() {
+    return new TreeSet<>(doubted);
+  }
+
+  /** named has the zone anew, perhaps with a lower serial than was known of it. */
+  synchronized void trust(Name zone) {
+    Optional.ofNullable(zones.get(zone)).ifPresent(FollowedZone::forget);
+    doubted.remove(zone);
   }
 
   /** named has ended a transfer of the zone. */

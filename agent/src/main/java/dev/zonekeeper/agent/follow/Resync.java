@@ -4,6 +4,7 @@ import dev.zonekeeper.agent.home.ResyncMarkers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +100,16 @@ public final class Resync {
     return markers.isSet(zone);
   }
 
+  /**
+   * Whether named has got a whole full transfer that began after that moment, and it is safe.
+   *
+   * @param nanoTime as of {@link System#nanoTime}
+   */
+  boolean hasReplacedSince(Name zone, long nanoTime) {
+    return guarded(zone).lastWhole.filter(began -> began - nanoTime > 0).isPresent()
+        && !isUnderWay(zone);
+  }
+
   private Guarded guarded(Name zone) {
     return zones.computeIfAbsent(zone, Guarded::new);
   }
@@ -109,6 +120,7 @@ public final class Resync {
    */
   public final class Transfer {
     private final Guarded zone;
+    private final long began = System.nanoTime();
 
     private Transfer(Guarded zone) {
       this.zone = zone;
@@ -117,6 +129,11 @@ public final class Resync {
     /** Nothing more of it will be passed on to named, which may still have to take it over. */
     public void passed() {
       places.release();
+    }
+
+    /** named has got all of it; to be said before it has {@link #ended}. */
+    void wasWhole() {
+      zone.lastWhole = Optional.of(began);
     }
 
     /** It is over for named, too: what it serves now it will serve, new or as it was before. */
@@ -131,6 +148,9 @@ public final class Resync {
     private int underWay;
     private long ended;
     private boolean saving;
+
+    /** When the last transfer began of which named has got all. */
+    private volatile Optional<Long> lastWhole = Optional.empty();
 
     Guarded(Name zone) {
       this.zone = zone;

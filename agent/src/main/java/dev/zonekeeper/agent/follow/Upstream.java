@@ -382,6 +382,9 @@ public final class Upstream implements Handler {
         boolean takesTime = full.isPresent() || longTransfers.contains(this);
         boolean over = !complete || (takesTime && awaitTakenOver());
         if (full.isPresent() && over) {
+          if (complete) {
+            full.get().wasWhole();
+          }
           full.get().ended();
         }
       } finally {
