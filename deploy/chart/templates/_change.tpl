@@ -41,16 +41,36 @@
 {{- end -}}
 {{- end }}
 
+{{/*
+  The primaries that are there, as JSON: the names of their Secrets by volume (secrets), and whether one is ready (ready).
+  While the storage is changed they have no StatefulSet, and their pods tell.
+*/}}
+{{- define "zonekeeper.primariesThere" -}}
+{{- $cluster := include "zonekeeper.cluster" . -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-primary" $cluster) -}}
+{{- $volumes := dig "spec" "template" "spec" "volumes" list $set -}}
+{{- $isReady := not (empty (dig "status" "readyReplicas" 0 $set)) -}}
+{{- if and (not $set) (lookup "v1" "ConfigMap" .Release.Namespace $cluster) -}}
+{{- range $pod := (lookup "v1" "Pod" .Release.Namespace "").items -}}
+{{- if and (not $isReady) (regexMatch (printf "^%s-primary-[0-9]+$" $cluster) .metadata.name) (not .metadata.deletionTimestamp) -}}
+{{- $volumes = dig "spec" "volumes" list $pod -}}
+{{- range dig "status" "conditions" list $pod -}}
+{{- if and (eq .type "Ready") (eq .status "True") -}}{{- $isReady = true -}}{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- $secrets := dict -}}
+{{- range $volumes -}}{{- $_ := set $secrets .name (dig "secret" "secretName" "" .) -}}{{- end -}}
+{{- dict "secrets" $secrets "ready" $isReady | toJson -}}
+{{- end }}
+
 {{/* Keys that clients have are never made anew: .keys are those of the cluster file that is there. */}}
 {{- define "zonekeeper.checkKeys" -}}
 {{- $release := .root.Release -}}
 {{- $values := .root.Values -}}
 {{- $secret := include "zonekeeper.keysSecret" .root -}}
-{{- $primaries := lookup "apps/v1" "StatefulSet" $release.Namespace (printf "%s-primary" (include "zonekeeper.cluster" .root)) -}}
-{{- $mounted := "" -}}
-{{- range dig "spec" "template" "spec" "volumes" list $primaries -}}
-{{- if eq .name "keys" -}}{{- $mounted = dig "secret" "secretName" "" . -}}{{- end -}}
-{{- end -}}
+{{- $mounted := include "zonekeeper.primariesThere" .root | fromJson | dig "secrets" "keys" "" -}}
 {{- if $values.keys.existingSecret -}}
 {{- $next := (lookup "v1" "Secret" $release.Namespace $secret).data | default dict -}}
 {{- range .keys -}}

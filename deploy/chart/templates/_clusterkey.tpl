@@ -27,14 +27,9 @@
 {{- $cluster := include "zonekeeper.cluster" . -}}
 {{- $own := printf "%s-cluster-key" $cluster -}}
 {{- $page := "docs/operations/changing-the-cluster-key.md" -}}
-{{- $mounted := "" -}}
-{{- $primaries := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-primary" $cluster) -}}
-{{- range dig "spec" "template" "spec" "volumes" list $primaries -}}
+{{- $primaries := include "zonekeeper.primariesThere" . | fromJson -}}
 {{- /* While no member runs any key will do. */}}
-{{- if and (eq .name "cluster-key") (dig "status" "readyReplicas" 0 $primaries) -}}
-{{- $mounted = .secret.secretName -}}
-{{- end -}}
-{{- end -}}
+{{- $mounted := ternary (dig "secrets" "cluster-key" "" $primaries) "" $primaries.ready -}}
 {{- $now := include "zonekeeper.keysIn" (dict "root" . "secret" ($mounted | default $own)) | fromJsonArray -}}
 {{- if and $mounted (not $now) -}}
 {{- fail (printf "clusterKey: Secret %s has no key any more, and none but the running members know it. Put it back first: %s" $mounted $page) -}}

@@ -135,7 +135,17 @@ final class ChartRelease implements AutoCloseable {
       api.put(
           "/api/v1/namespaces/dns/pods/demo-primary-" + i,
           yaml(
-              "{apiVersion: v1, kind: Pod, metadata: {name: demo-primary-%d}, spec: {volumes: [{name: data, emptyDir: {}}]}}"
+              """
+              apiVersion: v1
+              kind: Pod
+              metadata: {name: demo-primary-%d}
+              spec:
+                volumes:
+                  - {name: data, emptyDir: {}}
+                  - {name: keys, secret: {secretName: demo-keys}}
+                  - {name: cluster-key, secret: {secretName: demo-cluster-key}}
+              status: {conditions: [{type: Ready, status: "True"}]}
+              """
                   .formatted(i)));
     }
   }

@@ -194,6 +194,19 @@ final class ChartSecretsTest {
   }
 
   @Test
+  void keys_are_guarded_also_while_the_primaries_have_no_stateful_set() throws IOException {
+    try (ChartRelease release = ChartRelease.with()) {
+      release.orphans(3);
+
+      assertThatThrownBy(() -> release.install("clusterKey: {names: [other]}"))
+          .hasMessageContaining("would not understand those with [other]");
+      assertThatThrownBy(() -> release.install("keys: {existingSecret: typo}"))
+          .hasMessageContaining("keys.existingSecret: clients have the key demo-update");
+      release.install();
+    }
+  }
+
+  @Test
   void a_secret_that_was_misspelt_can_be_put_right_while_no_member_runs() throws IOException {
     try (ChartRelease release = ChartRelease.with("clusterKey: {existingSecret: typo}")) {
       release.install("clusterKey: {existingSecret: our-cluster-key}");
