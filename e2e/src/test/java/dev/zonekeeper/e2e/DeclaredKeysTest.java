@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -456,22 +458,49 @@ class DeclaredKeysTest {
 
   /** As GitOps does it: the new one is applied, and then the old one is pruned. */
   @Test
-  void a_zone_keeps_its_records_when_its_resource_gets_another_name() {
+  void a_zone_keeps_its_records_and_writers_when_its_resource_gets_another_name() {
     String zone = "renamed.example";
     String spec = "zoneName: %s, clusterRef: demo".formatted(zone);
     operator.apply(manifest("DNSZone", "old-name", spec));
     UpdateKey key = key("renamed", "grants: [{zoneRef: old-name}]");
     await().atMost(SOON).until(() -> add(key, zone, "before", "A").contains(DONE));
+    String record = "zoneRef: %s, name: www, ipv4Addresses: [%s]";
+    operator.apply(manifest("ARecord", "renamed", record.formatted("old-name", "192.0.2.1")));
+    operator.awaitReason("ARecord", "renamed", "Published");
+    Consumer<String> goesOnUntilAt =
+        address ->
+            await()
+                .atMost(SOON)
+                .until(() -> {
+                  assertThat(add(key, zone, "meanwhile", "A")).contains(DONE);
+                  List<String> now = Answers.at(member.address(), "www." + zone, "A");
+                  assertThat(now).isNotEmpty();
+                  return now.equals(List.of(address));
+                });
 
     operator.apply(manifest("DNSZone", "new-name", spec));
     operator.awaitReason("DNSZone", "new-name", "DuplicateZone");
-    operator.delete("DNSZone", "old-name");
-    operator.awaitReason("DNSZone", "new-name", "Served");
-    operator.apply(manifest("UpdateKey", "renamed", "grants: [{zoneRef: new-name}]"));
+    operator.apply(
+        manifest("UpdateKey", "renamed", "grants: [{zoneRef: new-name}]"),
+        manifest("ARecord", "renamed", record.formatted("new-name", "192.0.2.2")));
+    goesOnUntilAt.accept("192.0.2.2");
+    CompletableFuture<?> handedOver =
+        CompletableFuture.runAsync(
+            () -> {
+              operator.delete("DNSZone", "old-name");
+              operator.awaitReason("DNSZone", "new-name", "Served");
+              operator.apply(
+                  manifest("ARecord", "renamed", record.formatted("new-name", "192.0.2.3")));
+            },
+            Thread::startVirtualThread);
+    goesOnUntilAt.accept("192.0.2.3");
+    handedOver.join();
 
-    await().atMost(SOON).until(() -> add(inSecret("renamed"), zone, "after", "A").contains(DONE));
+    operator.awaitReason("UpdateKey", "renamed", "Known");
+    assertThat(add(key, zone, "after", "A")).contains(DONE);
     assertThat(Answers.at(member.address(), "before." + zone, "A")).isNotEmpty();
 
+    operator.delete("ARecord", "renamed");
     operator.delete("UpdateKey", "renamed");
     operator.delete("DNSZone", "new-name");
     await().atMost(SOON).until(() -> member.dig(zone, "SOA").isEmpty());

@@ -2,6 +2,7 @@ package dev.zonekeeper.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.dns.TsigKey;
@@ -413,6 +414,19 @@ final class Clusters {
 
   private void leave(DnsZone zone, DnsZone heir) {
     LOG.info("{} is left to DNSZone {}", zone.getSpec().zoneName(), heir.getMetadata().getName());
+    if (zone.getStatus() != null && zone.getStatus().declared() != null) {
+      // Else it would take what was declared for somebody else's, and neither change nor remove it.
+      ObjectNode patch = JSON.createObjectNode();
+      patch
+          .putObject("status")
+          .put("digests", zone.getStatus().digests())
+          .set("declared", JSON.valueToTree(zone.getStatus().declared()));
+      var _ =
+          client
+              .resource(heir)
+              .subresource("status")
+              .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    }
     var _ =
         client
             .resource(heir)

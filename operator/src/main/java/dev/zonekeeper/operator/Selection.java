@@ -58,11 +58,17 @@ final class Selection {
     return namespace + "/" + (zoneRef == null ? "" : zoneRef);
   }
 
-  /** The records of a kind that the zone takes. */
+  /**
+   * The records of a kind that the zone takes, and those that name a {@linkplain Tenancy#twins
+   * twin} which waits for it.
+   */
   static <R extends DnsRecord<?>> Stream<R> records(
       DnsZone zone, Class<R> kind, Resources resources) {
     Stream<R> naming =
-        resources.by(BY_ZONE, key(namespace(zone), zone.getMetadata().getName()), kind);
+        Stream.concat(Stream.of(zone), waitingFor(zone, resources))
+            .map(one -> one.getMetadata().getName())
+            .distinct()
+            .flatMap(name -> resources.by(BY_ZONE, key(namespace(zone), name), kind));
     return zone.getSpec().recordsFrom() == null
         ? naming
         : Stream.concat(
@@ -70,6 +76,12 @@ final class Selection {
             resources
                 .by(BY_ZONE, key(namespace(zone), null), kind)
                 .filter(record -> takes(zone, record)));
+  }
+
+  private static Stream<DnsZone> waitingFor(DnsZone zone, Resources resources) {
+    return Clusters.placeWas(zone).isEmpty()
+        ? Stream.empty()
+        : Tenancy.twins(zone, resources).filter(twin -> Clusters.placeWas(twin).isEmpty());
   }
 
   /** The records of a namespace whose addresses shall lead back to their names. */
@@ -92,7 +104,8 @@ final class Selection {
     String named = record.getSpec() == null ? null : record.getSpec().zoneRef();
     return named == null
         ? resources.in(namespace(record), DnsZone.class).filter(zone -> takes(zone, record))
-        : resources.find(DnsZone.class, namespace(record), named).stream();
+        : resources.find(DnsZone.class, namespace(record), named).stream()
+            .map(zone -> Tenancy.waitsFor(zone, resources).orElse(zone));
   }
 
   private static String namespace(HasMetadata resource) {

@@ -50,6 +50,36 @@ final class Tenancy {
   }
 
   /**
+   * The resources that mean the same zone as this one, itself among them: they are of its namespace
+   * and ask the same cluster for the same name. There are two while one gets another name.
+   */
+  static Stream<DnsZone> twins(DnsZone zone, Resources resources) {
+    Name name;
+    try {
+      name = ZoneClaims.name(zone);
+    } catch (IllegalArgumentException noName) {
+      return Stream.empty();
+    }
+    return resources
+        .by(BY_NAME, name.toString(), DnsZone.class)
+        .filter(other ->
+            other.getMetadata().getNamespace().equals(zone.getMetadata().getNamespace())
+                && Objects.equals(other.getSpec().clusterRef(), zone.getSpec().clusterRef())
+                && Objects.equals(
+                    other.getSpec().clusterProviderRef(), zone.getSpec().clusterProviderRef()));
+  }
+
+  /** Of a resource that waits for its zone, the twin that has it; empty if there is none. */
+  static Optional<DnsZone> waitsFor(DnsZone zone, Resources resources) {
+    return Clusters.placeWas(zone).isPresent()
+        ? Optional.empty()
+        : twins(zone, resources)
+            .filter(twin -> !twin.getMetadata().getUid().equals(zone.getMetadata().getUid()))
+            .filter(twin -> Clusters.placeWas(twin).isPresent())
+            .findFirst();
+  }
+
+  /**
    * Whether the provider lets the namespace have the zone. What it names for one is not among the
    * zones that nobody has.
    *

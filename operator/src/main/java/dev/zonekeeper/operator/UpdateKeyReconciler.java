@@ -147,7 +147,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   /**
    * Rights that cannot be given are left out: whoever had them may not have them any more. But a
    * misspelt name or type takes none away, nor does a zone of another cluster, wherever in the
-   * list.
+   * list, nor one that goes from one resource to another.
    */
   private Purpose purpose(UpdateKey key) throws NotReady, IOException, ConfigException {
     Optional<Place> place = Optional.empty();
@@ -180,6 +180,11 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         if (no.reason().equals("ClusterNotFound") && isAtCluster(key, grant)) {
           throw no; // who makes a provider anew has taken no right from anybody
         }
+        Optional<Name> handed = beingHandedOver(key, grant);
+        if (handed.isPresent() && (place.isEmpty() || place.equals(placeWas(key)))) {
+          place = placeWas(key);
+          grants.addAll(given(key, place.orElseThrow(), handed.get()));
+        }
         missing = missing.or(() -> Optional.of(no));
       } catch (IOException unknown) {
         if (isAtCluster(key, grant)) {
@@ -206,6 +211,22 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         key.getSpec().grants().stream()
             .collect(Collectors.partitioningBy(grant -> isAtCluster(key, grant)));
     return Stream.concat(areThere.get(true).stream(), areThere.get(false).stream()).toList();
+  }
+
+  /** The zone of a grant, from when its resource's twin is deleted until it serves it itself. */
+  private Optional<Name> beingHandedOver(UpdateKey key, UpdateKeySpec.Grant grant) {
+    String namespace = key.getMetadata().getNamespace();
+    return placeWas(key)
+        .flatMap(place ->
+            resources
+                .find(DnsZone.class, namespace, grant.zoneRef())
+                .filter(zone -> !zone.isMarkedForDeletion() && clusters.asksFor(zone, place))
+                .filter(zone -> zone.getStatus() == null || zone.getStatus().serial() == null)
+                .filter(zone ->
+                    Tenancy.waitsFor(zone, resources).isPresent()
+                        || Clusters.inheritedId(zone).isPresent())
+                .map(ZoneClaims::name)
+                .filter(name -> !Tenancy.isAnothers(namespace, name, place, resources)));
   }
 
   /** What the key may do in a zone now. */
@@ -243,6 +264,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   private DnsZone zone(String namespace, String name) throws NotReady {
     return resources
         .find(DnsZone.class, namespace, name)
+        .map(zone -> Tenancy.waitsFor(zone, resources).orElse(zone))
         .filter(zone -> !zone.isMarkedForDeletion() && Clusters.placeWas(zone).isPresent())
         .filter(zone -> zone.getSpec().importFrom() == null || zone.getStatus().serial() != null)
         .orElseThrow(() ->
