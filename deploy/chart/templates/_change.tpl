@@ -71,11 +71,20 @@
 {{- $values := .root.Values -}}
 {{- $secret := include "zonekeeper.keysSecret" .root -}}
 {{- $mounted := include "zonekeeper.primariesThere" .root | fromJson | dig "secrets" "keys" "" -}}
+{{- $inUse := (lookup "v1" "Secret" $release.Namespace ($mounted | default $secret)).data | default dict -}}
 {{- if $values.keys.existingSecret -}}
 {{- $next := (lookup "v1" "Secret" $release.Namespace $secret).data | default dict -}}
 {{- range .keys -}}
 {{- if and $mounted (ne $mounted $secret) (not (hasKey $next (printf "%s.key" .name))) -}}
 {{- fail (printf "keys.existingSecret: clients have the key %s of Secret %s, and it is not in %s. Put it there first" .name $mounted $secret) -}}
+{{- end -}}
+{{- $isKey := dict -}}
+{{- $file := printf "%s.key" .name -}}
+{{- range $which, $data := dict "inUse" $inUse "next" $next -}}
+{{- $_ := set $isKey $which (dig $file "" $data | b64dec | regexMatch "(?is)\\bkey\\b.*\\{.*\\bsecret\\b") -}}
+{{- end -}}
+{{- if and $isKey.inUse (not $isKey.next) -}}
+{{- fail (printf "keys.existingSecret: %s of Secret %s is no key statement in BIND's syntax, and would lock its clients out. Take that of Secret %s as it is" $file $secret $mounted) -}}
 {{- end -}}
 {{- end -}}
 {{- else -}}
@@ -84,7 +93,6 @@
 {{- range .keys -}}
 {{- $names = append $names .name -}}
 {{- end -}}
-{{- $inUse := (lookup "v1" "Secret" $release.Namespace ($mounted | default $secret)).data | default dict -}}
 {{- range $values.keys.clients -}}
 {{- $file := printf "%s.key" .name -}}
 {{- if and (has .name $names) (not .secret) (hasKey $there $file) (hasKey $inUse $file) (ne (index $there $file) (index $inUse $file)) -}}

@@ -223,19 +223,33 @@ final class ChartSecretsTest {
   }
 
   @Test
-  void so_is_the_chart_s_own_when_it_has_those_of_an_earlier_time() throws IOException {
+  void so_is_one_that_has_a_bare_secret_in_the_place_of_a_key() throws IOException {
     try (ChartRelease release = ChartRelease.with().running()) {
       String certbot = data(release, "demo-keys", "certbot.key");
       release.secret("our-keys", "{demo-update.key: bmV3, certbot.key: '%s'}".formatted(certbot));
+
+      assertThatThrownBy(() -> release.install("keys: {existingSecret: our-keys}"))
+          .hasMessageContaining("demo-update.key of Secret our-keys is no key statement");
+    }
+  }
+
+  @Test
+  void so_is_the_chart_s_own_when_it_has_those_of_an_earlier_time() throws IOException {
+    try (ChartRelease release = ChartRelease.with().running()) {
+      String certbot = data(release, "demo-keys", "certbot.key");
+      String statement = "key demo-update { algorithm hmac-sha256; secret \"bmV3\"; };";
+      String ours = Base64.getEncoder().encodeToString(statement.getBytes(UTF_8));
+      release.secret(
+          "our-keys", "{demo-update.key: '%s', certbot.key: '%s'}".formatted(ours, certbot));
       release.install("keys: {existingSecret: our-keys}");
 
       assertThatThrownBy(release::install)
           .hasMessageContaining(
               "the key demo-update of Secret our-keys, and demo-keys has another");
 
-      release.put("Secret", "demo-keys", "data: {demo-update.key: bmV3}");
+      release.put("Secret", "demo-keys", "data: {demo-update.key: '%s'}".formatted(ours));
       release.install();
-      assertThat(data(release, "demo-keys", "demo-update.key")).isEqualTo("bmV3");
+      assertThat(data(release, "demo-keys", "demo-update.key")).isEqualTo(ours);
     }
   }
 

@@ -466,7 +466,10 @@ class DeclaredKeysTest {
     await().atMost(SOON).until(() -> add(key, zone, "before", "A").contains(DONE));
     String record = "zoneRef: %s, name: www, ipv4Addresses: [%s]";
     operator.apply(manifest("ARecord", "renamed", record.formatted("old-name", "192.0.2.1")));
+    operator.apply(
+        manifest("ARecord", "left", "zoneRef: old-name, name: left, ipv4Addresses: [192.0.2.9]"));
     operator.awaitReason("ARecord", "renamed", "Published");
+    operator.awaitReason("ARecord", "left", "Published");
     Consumer<String> goesOnUntilAt =
         address ->
             await()
@@ -500,6 +503,11 @@ class DeclaredKeysTest {
     assertThat(add(key, zone, "after", "A")).contains(DONE);
     assertThat(Answers.at(member.address(), "before." + zone, "A")).isNotEmpty();
 
+    assertThat(Answers.at(member.address(), "left." + zone, "A"))
+        .as("what only the old resource has declared")
+        .isEmpty();
+
+    operator.delete("ARecord", "left");
     operator.delete("ARecord", "renamed");
     operator.delete("UpdateKey", "renamed");
     operator.delete("DNSZone", "new-name");
