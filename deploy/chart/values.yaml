@@ -228,8 +228,8 @@ terminationGracePeriodSeconds: 30
 # How long a pod that shall end still answers queries, and passes updates on to the next leader, so that Services and
 # load balancers have forgotten it when it stops.
 stopDelaySeconds: 5
-# How long a restarted pod must be ready before a rolling update goes on with the next. From Kubernetes 1.37 on an
-# update replaces all pods at once that have not been ready for so long, such as those of a new cluster.
+# How long a restarted secondary must be ready before a rolling update goes on with the next. From Kubernetes 1.37 on an
+# update replaces all at once that have not been ready for so long, and nobody answers queries. Not for primaries.
 minReadySeconds: 0
 
 # Of the pods. A change restarts them.

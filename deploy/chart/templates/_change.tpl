@@ -79,12 +79,13 @@
 {{- fail (printf "keys.existingSecret: clients have the key %s of Secret %s, and it is not in %s. Put it there first" .name $mounted $secret) -}}
 {{- end -}}
 {{- $isKey := dict -}}
+{{- $statement := printf "(?is)\\bkey\\s+\"?%s\\.?[\"\\s{].*\\bsecret\\b" (trimSuffix "." .name | regexQuoteMeta) -}}
 {{- $file := printf "%s.key" .name -}}
 {{- range $which, $data := dict "inUse" $inUse "next" $next -}}
-{{- $_ := set $isKey $which (dig $file "" $data | b64dec | regexMatch "(?is)\\bkey\\b.*\\{.*\\bsecret\\b") -}}
+{{- $_ := set $isKey $which (dig $file "" $data | b64dec | regexMatch $statement) -}}
 {{- end -}}
 {{- if and $isKey.inUse (not $isKey.next) -}}
-{{- fail (printf "keys.existingSecret: %s of Secret %s is no key statement in BIND's syntax, and would lock its clients out. Take that of Secret %s as it is" $file $secret $mounted) -}}
+{{- fail (printf "keys.existingSecret: %s of Secret %s has no key %s in BIND's syntax, and would lock its clients out. Take that of Secret %s as it is" $file $secret .name $mounted) -}}
 {{- end -}}
 {{- end -}}
 {{- else -}}

@@ -30,7 +30,8 @@ spec:
     # Kubernetes 1.37 replaces it for ever.
     rollingUpdate:
       partition: 0
-  minReadySeconds: {{ int $.Values.minReadySeconds }}
+  # Never for primaries: Kubernetes 1.37 replaces all at once that have not been ready for so long.
+  minReadySeconds: {{ ternary 0 (int $.Values.minReadySeconds) (eq $kind "primary") }}
   selector:
     matchLabels:
       {{- include "zonekeeper.selector" $ | nindent 6 }}

@@ -76,6 +76,17 @@ final class ChartObjectsTest {
     assertThat(selectors).allSatisfy(selector -> assertThat(selector).isEqualTo(labels));
   }
 
+  /** Kubernetes 1.37 would replace all at once that are younger, and their emptyDir with them. */
+  @Test
+  void primaries_that_are_ready_count_at_once() throws IOException {
+    try (ChartRelease slow = ChartRelease.with("minReadySeconds: 300")) {
+      String path = "/spec/minReadySeconds";
+
+      assertThat(slow.get("StatefulSet", "demo-primary").at(path).asInt()).isZero();
+      assertThat(slow.get("StatefulSet", "demo-secondary").at(path).asInt()).isEqualTo(300);
+    }
+  }
+
   @Test
   void members_are_numbered_from_the_counts_that_the_configuration_has() throws IOException {
     try (ChartRelease five =

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys that the chart makes: once, well, and never anew while somebody has them. */
 final class ChartSecretsTest {
@@ -222,14 +223,17 @@ final class ChartSecretsTest {
     }
   }
 
-  @Test
-  void so_is_one_that_has_a_bare_secret_in_the_place_of_a_key() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"bmV3", "key demo-update-2 { algorithm hmac-sha256; secret \"bmV3\"; };"})
+  void so_is_one_with_a_bare_secret_or_another_name(String file) throws IOException {
     try (ChartRelease release = ChartRelease.with().running()) {
       String certbot = data(release, "demo-keys", "certbot.key");
-      release.secret("our-keys", "{demo-update.key: bmV3, certbot.key: '%s'}".formatted(certbot));
+      String ours = Base64.getEncoder().encodeToString(file.getBytes(UTF_8));
+      release.secret(
+          "our-keys", "{demo-update.key: '%s', certbot.key: '%s'}".formatted(ours, certbot));
 
       assertThatThrownBy(() -> release.install("keys: {existingSecret: our-keys}"))
-          .hasMessageContaining("demo-update.key of Secret our-keys is no key statement");
+          .hasMessageContaining("demo-update.key of Secret our-keys has no key demo-update");
     }
   }
 
