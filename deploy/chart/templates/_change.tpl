@@ -164,6 +164,9 @@
 {{- if and $isReplaced (eq $replicas 1) (eq $values.storage.type "emptyDir") (lookup "coordination.k8s.io/v1" "Lease" .root.Release.Namespace $cluster) -}}
 {{- fail "primaries.replicas: with emptyDir all data is in the pod of the only primary, and these values would replace it. Make it 2 or more for this upgrade" -}}
 {{- end -}}
+{{- if and $isReplaced (or $isFewer $isStricter) (le $replicas $required) -}}
+{{- fail (printf "%s: these values leave no primary to spare, and they replace the pods: writes would stop for each, and for good if one does not start. Change the pods first, in an upgrade of its own" $field) -}}
+{{- end -}}
 {{- end }}
 
 {{/* Primaries that run without a StatefulSet, as while the storage is changed: what a new one would do to them. */}}

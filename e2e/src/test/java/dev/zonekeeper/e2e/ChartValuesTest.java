@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that cannot be meant are refused, and the message names the value. */
 final class ChartValuesTest {
@@ -168,6 +169,19 @@ final class ChartValuesTest {
 
       release.put("StatefulSet", "demo-primary", status.formatted(3));
       release.install("primaries: {replicas: 2}");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"primaries: {replicas: 2}", "minInSync: 3"})
+  void the_last_spare_primary_does_not_go_in_an_upgrade_that_replaces_pods(String noSpare)
+      throws IOException {
+    try (ChartRelease release = ChartRelease.with()) {
+      assertThatThrownBy(() -> release.install(noSpare, "heapMiB: 200"))
+          .hasMessageContaining("no primary to spare, and they replace the pods");
+
+      release.install("heapMiB: 200");
+      release.install(noSpare, "heapMiB: 200");
     }
   }
 
