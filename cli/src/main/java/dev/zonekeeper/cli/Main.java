@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -167,14 +170,21 @@ public final class Main {
     };
   }
 
-  private static String words(IOException failure) {
+  static String words(IOException failure) {
     return switch (failure) {
-      case java.nio.file.AccessDeniedException denied -> denied.getFile() + ": permission denied";
-      case java.nio.file.NoSuchFileException none -> none.getFile() + ": no such file";
-      case java.nio.file.FileSystemException other ->
-          other.getFile() + ": " + (other.getReason() == null ? "failed" : other.getReason());
+      case AccessDeniedException denied -> files(denied) + ": permission denied";
+      case NoSuchFileException none -> files(none) + ": no such file";
+      case FileSystemException other ->
+          files(other) + ": " + (other.getReason() == null ? "failed" : other.getReason());
       default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
     };
+  }
+
+  /** Of a copy or a move both: the disk that is full is the second one's. */
+  private static String files(FileSystemException failure) {
+    return failure.getOtherFile() == null
+        ? failure.getFile()
+        : "from %s to %s".formatted(failure.getFile(), failure.getOtherFile());
   }
 
   /** Commands take the terminal in their constructor. */
