@@ -18,11 +18,16 @@
 {{- if and $before.zones $before.keys (not .Values.zones) (not .Values.keys.clients) -}}
 {{- fail (printf "zones: the cluster has %d, and these values have neither zones nor keys. With --set alone Helm begins from the chart's own values: give yours again (--values), or use --reset-then-reuse-values. To take all away, take the zones first, and then the keys" (len $before.zones)) -}}
 {{- end -}}
+{{- $record := printf "sh.helm.release.v1.%s.v%d" .Release.Name (int $before.revision) -}}
+{{- $hasFailed := lookup "v1" "Secret" .Release.Namespace $record | dig "metadata" "labels" "status" "" | eq "failed" -}}
 {{- range $what := list "zones" "keys" -}}
 {{- $wanted := dict -}}
 {{- range (ternary $.Values.zones $.Values.keys.clients (eq $what "zones")) -}}{{- $_ := set $wanted .name true -}}{{- end -}}
 {{- $missing := list -}}
 {{- range index $before $what -}}{{- if not (hasKey $wanted .name) -}}{{- $missing = append $missing .name -}}{{- end -}}{{- end -}}
+{{- if and $missing $hasFailed -}}
+{{- fail (printf "%s: the cluster has %s, and these values take that away. Revision %d has failed, but is in force, and Helm reuses the values from before it: give yours again (--values). If it is meant, take that out after an upgrade that succeeds" $what (join ", " $missing) (int $before.revision)) -}}
+{{- end -}}
 {{- if and (gt (len $missing) 1) (gt (mul 2 (len $missing)) (len (index $before $what))) -}}
 {{- fail (printf "%s: these values take %d of %d away at once: %s. A list in one values file replaces that of another, it does not add to it. If it is meant, take them out in steps" $what (len $missing) (len (index $before $what)) (join ", " $missing)) -}}
 {{- end -}}

@@ -159,7 +159,17 @@ final class ChartRelease implements AutoCloseable {
                 .formatted(name, data)));
   }
 
-  /** The same, with members that run: they have the keys that there are. */
+  /** Has Helm's record say that the revision in force has failed, or whatever else. */
+  void status(String status) throws IOException {
+    String record = "sh.helm.release.v1.demo.v1";
+    api.put(
+        "/api/v1/namespaces/dns/secrets/" + record,
+        yaml(
+            "{apiVersion: v1, kind: Secret, metadata: {name: %s, labels: {status: %s}}}"
+                .formatted(record, status)));
+  }
+
+  /** With members that run: they have the keys that there are. */
   ChartRelease running() throws IOException {
     put("StatefulSet", "demo-primary", "status: {readyReplicas: 3}");
     return this;

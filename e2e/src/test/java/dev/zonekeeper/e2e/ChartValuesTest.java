@@ -107,6 +107,26 @@ final class ChartValuesTest {
     }
   }
 
+  /** After a failure Helm reuses the values from before it, which lack what has come since. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "zones: [{name: example.com}, {name: example.org}, {name: new.test}] | zones: the cluster has new.test",
+        "keys: {clients: [{name: demo-update}, {name: certbot}, {name: new}]} | keys: the cluster has new",
+      })
+  void nothing_goes_that_an_upgrade_has_brought_which_failed(String more, String refusal)
+      throws IOException {
+    try (ChartRelease release = ChartRelease.with(more)) {
+      release.status("failed");
+      assertThatThrownBy(release::install).hasMessageContaining(refusal);
+      release.install(more);
+
+      release.status("deployed");
+      release.install();
+    }
+  }
+
   /** What the cluster was made with, and what is wanted of it then. */
   @ParameterizedTest
   @CsvSource(
