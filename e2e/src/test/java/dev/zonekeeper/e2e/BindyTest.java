@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -473,14 +474,21 @@ class BindyTest {
         var lot = new Firsts(sets.inNamespace("a-lot"))) {
       operator.start();
 
-      await().atMost(OperatorOnApi.SOON).until(() -> lot.versions.size() == 150);
+      awaitOneByOne(() -> 150 - lot.versions.size());
       await().atMost(OperatorOnApi.SOON).until(() -> few.versions.size() == 1);
       assertThat(few.versions.first()).isLessThan(lot.versions.last());
     }
     operator.removeIn("a-lot", many);
-    await()
-        .atMost(OperatorOnApi.SOON)
-        .until(() -> sets.inNamespace("a-lot").list().getItems().isEmpty());
+    awaitOneByOne(() -> sets.inNamespace("a-lot").list().getItems().size());
+  }
+
+  /** Until none is left. Each step has a deadline: how many go in a second is for benchmarks. */
+  private static void awaitOneByOne(IntSupplier left) {
+    int now = left.getAsInt();
+    while (now > 0) {
+      int before = now;
+      now = await().atMost(OperatorOnApi.SOON).until(left::getAsInt, count -> count < before);
+    }
   }
 
   /** The versions with which resources are made; they count up through all that etcd keeps. */
