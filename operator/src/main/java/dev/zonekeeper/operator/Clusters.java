@@ -138,8 +138,9 @@ final class Clusters {
                     "ClusterNotFound",
                     "there is no ClusterBind9Provider " + spec.clusterProviderRef()));
     Place place = new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef());
-    if (!Tenancy.allows(
-        provider.getSpec(), namespace, name, placeWas(zone).equals(Optional.of(place)))) {
+    boolean hasIt =
+        placeWas(Tenancy.waitsFor(zone, resources).orElse(zone)).equals(Optional.of(place));
+    if (!Tenancy.allows(provider.getSpec(), namespace, name, hasIt)) {
       throw new NotReady(
           "NotAllowed",
           "ClusterBind9Provider %s does not let namespace %s have zone %s (tenants)"
@@ -204,7 +205,7 @@ final class Clusters {
     if (was.isPresent()) {
       throw new NotReady(
           "OnAnotherCluster",
-          "it is on %s and stays there; its provider names %s now. Change that back, or make the zone anew (importFrom: server brings its content)"
+          "it is on %s and stays there; it or its provider names %s. Change that back, or make the zone anew (importFrom: server brings its content)"
               .formatted(was.get(), place));
     }
   }
@@ -354,8 +355,10 @@ final class Clusters {
     Place place = was.get();
     Optional<Bind9ClusterSpec.External> external = external(place);
     if (external.isPresent()) {
-      return Optional.of(
-          outside(place.namespace, external.get().address(), external.get().keySecret()));
+      return isLeftToAnother(zone, place, false)
+          ? Optional.empty()
+          : Optional.of(
+              outside(place.namespace, external.get().address(), external.get().keySecret()));
     }
     if (!isThere(place)) {
       String server = zone.getStatus() == null ? null : zone.getStatus().server();
@@ -370,14 +373,14 @@ final class Clusters {
       ClusterWishes cluster = wishes(place);
       Owner owner = cluster.owner(name, id(zone));
       if (owner == Owner.CLUSTER) {
-        return Optional.of(
-            new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate, true));
+        return isLeftToAnother(zone, place, false)
+            ? Optional.empty()
+            : Optional.of(
+                new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate, true));
       }
       Map<Name, String> ids = new HashMap<>();
       if (owner == Owner.THIS) {
-        Optional<DnsZone> heir = heirOf(zone, place);
-        if (heir.isPresent()) {
-          leave(zone, heir.get());
+        if (isLeftToAnother(zone, place, true)) {
           return Optional.empty();
         }
         List<DnsZone> others = goingFrom(place, cluster);
@@ -393,15 +396,35 @@ final class Clusters {
   }
 
   /**
+   * Whether another resource goes on with the zone of one that is deleted; its heir is given it.
+   *
+   * @param isMade whether the zone was made for a resource, and has its id
+   */
+  private boolean isLeftToAnother(DnsZone zone, Place place, boolean isMade) {
+    if (isShared(zone, place, isMade)) {
+      return true;
+    }
+    Optional<DnsZone> heir = heirOf(zone, place);
+    heir.ifPresent(one -> leave(zone, one, place, isMade));
+    return heir.isPresent();
+  }
+
+  /** Whether one that stays has the same zone: an heir, or the one of which this is a copy. */
+  private boolean isShared(DnsZone zone, Place place, boolean isMade) {
+    return Tenancy.having(ZoneClaims.name(zone), place, resources)
+        .filter(other -> !other.getMetadata().getUid().equals(zone.getMetadata().getUid()))
+        .anyMatch(other -> !other.isMarkedForDeletion() && (!isMade || id(other).equals(id(zone))));
+  }
+
+  /**
    * The resource of the same namespace that waits for the zone: to GitOps a new name is a new
-   * resource, and the deletion of the old one. Not one that asks for other content.
+   * resource, and the deletion of the old one. Whether it would be let in by itself does not count.
+   * Not one that asks for other content.
    */
   private Optional<DnsZone> heirOf(DnsZone zone, Place place) {
-    Name name = ZoneClaims.name(zone);
-    return resources
-        .in(zone.getMetadata().getNamespace(), DnsZone.class)
+    return Tenancy.namesakes(zone, resources)
         .filter(other -> !other.isMarkedForDeletion() && placeWas(other).isEmpty())
-        .filter(other -> asksFor(other, place) && ZoneClaims.name(other).equals(name))
+        .filter(other -> Tenancy.means(other, zone, place, resources) || namesNoCluster(other))
         .filter(other -> annotation(other).stream().allMatch(id(zone)::equals))
         .filter(other ->
             other.getSpec().importFrom() == null
@@ -412,27 +435,34 @@ final class Clusters {
                 .thenComparing(other -> other.getMetadata().getUid()));
   }
 
-  private void leave(DnsZone zone, DnsZone heir) {
+  /** As by a misspelt name, or before its provider has come: it may mean any. */
+  private boolean namesNoCluster(DnsZone zone) {
+    DnsZoneSpec spec = zone.getSpec();
+    if (spec.clusterProviderRef() != null) {
+      return resources.find(ClusterBind9Provider.class, null, spec.clusterProviderRef()).isEmpty();
+    }
+    Place place = new Place(zone.getMetadata().getNamespace(), spec.clusterRef());
+    return resources.find(Bind9Cluster.class, place.namespace, place.name).isEmpty()
+        && !isThere(place);
+  }
+
+  /** The heir gets the status: so it has been let in, and what was declared is its own. */
+  private void leave(DnsZone zone, DnsZone heir, Place place, boolean isMade) {
     LOG.info("{} is left to DNSZone {}", zone.getSpec().zoneName(), heir.getMetadata().getName());
-    if (zone.getStatus() != null && zone.getStatus().declared() != null) {
-      // Else it would take what was declared for somebody else's, and neither change nor remove it.
-      ObjectNode patch = JSON.createObjectNode();
-      patch
-          .putObject("status")
-          .put("digests", zone.getStatus().digests())
-          .set("declared", JSON.valueToTree(zone.getStatus().declared()));
-      var _ =
-          client
-              .resource(heir)
-              .subresource("status")
-              .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    ObjectNode status =
+        zone.getStatus() == null ? JSON.createObjectNode() : JSON.valueToTree(zone.getStatus());
+    status.put("cluster", place.path()).remove(List.of("conditions", "observedGeneration"));
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    if (isMade) {
+      status.put("zoneId", id(zone));
+      String forBackups = "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}";
+      var _ = client.resource(heir).patch(merge, forBackups.formatted(ID, id(zone)));
     }
     var _ =
         client
             .resource(heir)
-            .patch(
-                PatchContext.of(PatchType.JSON_MERGE),
-                "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(ID, id(zone)));
+            .subresource("status")
+            .patch(merge, "{\"status\":%s}".formatted(status));
   }
 
   /** Those that are being deleted, still have their zones there, and leave them to nobody. */
@@ -445,7 +475,7 @@ final class Clusters {
         .filter(zone ->
             zone.hasFinalizer(ZonekeeperOperator.FINALIZER)
                 && id(zone).equals(there.get(ZoneClaims.name(zone))))
-        .filter(zone -> heirOf(zone, place).isEmpty())
+        .filter(zone -> !isShared(zone, place, true) && heirOf(zone, place).isEmpty())
         .toList();
   }
 

@@ -59,13 +59,12 @@ final class Selection {
   }
 
   /**
-   * The records of a kind that the zone takes, and those that name a {@linkplain Tenancy#twins
-   * twin} which waits for it.
+   * The records of a kind that the zone takes, and those that name a resource which waits for it.
    */
   static <R extends DnsRecord<?>> Stream<R> records(
       DnsZone zone, Class<R> kind, Resources resources) {
     Stream<R> naming =
-        Stream.concat(Stream.of(zone), waitingFor(zone, resources))
+        Stream.concat(Stream.of(zone), Tenancy.waitingFor(zone, resources))
             .map(one -> one.getMetadata().getName())
             .distinct()
             .flatMap(name -> resources.by(BY_ZONE, key(namespace(zone), name), kind));
@@ -76,12 +75,6 @@ final class Selection {
             resources
                 .by(BY_ZONE, key(namespace(zone), null), kind)
                 .filter(record -> takes(zone, record)));
-  }
-
-  private static Stream<DnsZone> waitingFor(DnsZone zone, Resources resources) {
-    return Clusters.placeWas(zone).isEmpty()
-        ? Stream.empty()
-        : Tenancy.twins(zone, resources).filter(twin -> Clusters.placeWas(twin).isEmpty());
   }
 
   /** The records of a namespace whose addresses shall lead back to their names. */

@@ -49,11 +49,8 @@ final class Tenancy {
         .toList();
   }
 
-  /**
-   * The resources that mean the same zone as this one, itself among them: they are of its namespace
-   * and ask the same cluster for the same name. There are two while one gets another name.
-   */
-  static Stream<DnsZone> twins(DnsZone zone, Resources resources) {
+  /** The resources of its namespace that ask for the same name, itself among them. */
+  static Stream<DnsZone> namesakes(DnsZone zone, Resources resources) {
     Name name;
     try {
       name = ZoneClaims.name(zone);
@@ -62,21 +59,48 @@ final class Tenancy {
     }
     return resources
         .by(BY_NAME, name.toString(), DnsZone.class)
-        .filter(other ->
-            other.getMetadata().getNamespace().equals(zone.getMetadata().getNamespace())
-                && Objects.equals(other.getSpec().clusterRef(), zone.getSpec().clusterRef())
-                && Objects.equals(
-                    other.getSpec().clusterProviderRef(), zone.getSpec().clusterProviderRef()));
+        .filter(
+            other -> other.getMetadata().getNamespace().equals(zone.getMetadata().getNamespace()));
   }
 
-  /** Of a resource that waits for its zone, the twin that has it; empty if there is none. */
+  /**
+   * Whether it names the cluster on which a namesake has the zone, let in or not; or the same
+   * provider, while that is away.
+   */
+  static boolean means(DnsZone zone, DnsZone namesake, Place place, Resources resources) {
+    String provider = zone.getSpec().clusterProviderRef();
+    return provider == null
+        ? place.equals(new Place(zone.getMetadata().getNamespace(), zone.getSpec().clusterRef()))
+        : resources
+            .find(ClusterBind9Provider.class, null, provider)
+            .map(ClusterBind9Provider::getSpec)
+            .map(one -> place.equals(new Place(one.namespace(), one.clusterRef())))
+            .orElse(provider.equals(namesake.getSpec().clusterProviderRef()));
+  }
+
+  /** Of a resource that waits for its zone, as under a new name, the namesake that has it. */
   static Optional<DnsZone> waitsFor(DnsZone zone, Resources resources) {
     return Clusters.placeWas(zone).isPresent()
         ? Optional.empty()
-        : twins(zone, resources)
-            .filter(twin -> !twin.getMetadata().getUid().equals(zone.getMetadata().getUid()))
-            .filter(twin -> Clusters.placeWas(twin).isPresent())
-            .findFirst();
+        : namesakes(zone, resources).filter(has -> waits(zone, has, resources)).findFirst();
+  }
+
+  /** The namesakes that wait for the zone which this resource has. */
+  static Stream<DnsZone> waitingFor(DnsZone zone, Resources resources) {
+    return namesakes(zone, resources).filter(other -> waits(other, zone, resources));
+  }
+
+  private static boolean waits(DnsZone zone, DnsZone has, Resources resources) {
+    return Clusters.placeWas(zone).isEmpty()
+        && !has.getMetadata().getUid().equals(zone.getMetadata().getUid())
+        && Clusters.placeWas(has).filter(place -> means(zone, has, place, resources)).isPresent();
+  }
+
+  /** The resources that have been let in there with the zone. */
+  static Stream<DnsZone> having(Name zone, Place place, Resources resources) {
+    return resources
+        .by(BY_NAME, zone.canonicalize().toString(), DnsZone.class)
+        .filter(one -> isAt(one, place));
   }
 
   /**
@@ -98,11 +122,7 @@ final class Tenancy {
   /** Whether another namespace has been let in there with the zone, and this one has not. */
   static boolean isAnothers(String namespace, Name zone, Place place, Resources resources) {
     List<String> having =
-        resources
-            .by(BY_NAME, zone.canonicalize().toString(), DnsZone.class)
-            .filter(one -> isAt(one, place))
-            .map(one -> one.getMetadata().getNamespace())
-            .toList();
+        having(zone, place, resources).map(one -> one.getMetadata().getNamespace()).toList();
     return !having.isEmpty() && !having.contains(namespace);
   }
 

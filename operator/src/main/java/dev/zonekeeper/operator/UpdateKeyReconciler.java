@@ -213,7 +213,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
     return Stream.concat(areThere.get(true).stream(), areThere.get(false).stream()).toList();
   }
 
-  /** The zone of a grant, from when its resource's twin is deleted until it serves it itself. */
+  /** The zone of a grant, from when the resource before is deleted until this one serves it. */
   private Optional<Name> beingHandedOver(UpdateKey key, UpdateKeySpec.Grant grant) {
     String namespace = key.getMetadata().getNamespace();
     return placeWas(key)
