@@ -132,7 +132,8 @@ ipFamilies: []
 # Where updates go: Service <c>-rw.
 rw:
   # any: all ready primaries; each passes updates on to the leader. leader: the leader alone, by its pod's label,
-  # also while its node's kubelet is silent and the pod passes for not ready.
+  # also while its node's kubelet is silent and the pod passes for not ready. So a copy of that pod with its labels, as
+  # "kubectl debug --copy-to" may make, gets half of all updates and answers none: debug without --copy-to.
   endpoint: any
   # ClusterIP, NodePort or LoadBalancer.
   type: ClusterIP
