@@ -66,6 +66,15 @@ class HandedOverZonesTest {
   }
 
   @Test
+  void though_another_namespace_has_waited_for_longer() {
+    Written zone = new Written("wanted", "wanted.test", "handing");
+    operator.applyIn(OTHER, zone("wanted", "wanted.test", "handing"));
+    operator.awaitReasonIn(OTHER, "DNSZone", "wanted", "DuplicateZone");
+
+    zone.rename("handing");
+  }
+
+  @Test
   void though_the_provider_names_it_for_another_namespace_by_now() {
     provider("reserving", ALL);
     Written zone = new Written("reserved", "reserved.test", "reserving");

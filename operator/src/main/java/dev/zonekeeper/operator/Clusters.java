@@ -455,8 +455,9 @@ final class Clusters {
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     if (isMade) {
       status.put("zoneId", id(zone));
-      String forBackups = "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}";
-      var _ = client.resource(heir).patch(merge, forBackups.formatted(ID, id(zone)));
+      String forBackups =
+          "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(ID, id(zone));
+      var _ = client.resource(heir).patch(merge, forBackups);
     }
     var _ =
         client

@@ -54,7 +54,7 @@ final class LeftOver {
     if (!isGiven) {
       throw new NotReady(
           "ZoneTaken",
-          "the cluster has kept the zone that had this name before; \"zonekeeper zone remove\" takes it away");
+          "the cluster has kept the zone that had this name before: to go on with it the provider must give it by name (tenants: zones); \"zonekeeper zone remove\" takes it away with its records");
     }
     servedSince.remove(uid);
     events.tell(
