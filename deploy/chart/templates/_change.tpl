@@ -20,13 +20,15 @@
 {{- end -}}
 {{- $record := printf "sh.helm.release.v1.%s.v%d" .Release.Name (int $before.revision) -}}
 {{- $hasFailed := lookup "v1" "Secret" .Release.Namespace $record | dig "metadata" "labels" "status" "" | eq "failed" -}}
+{{- /* Of an upgrade that was interrupted people delete the record, and Helm gives its number again. */ -}}
+{{- $isForgotten := ge (int $before.revision) (max 2 .Release.Revision | int) -}}
 {{- range $what := list "zones" "keys" -}}
 {{- $wanted := dict -}}
 {{- range (ternary $.Values.zones $.Values.keys.clients (eq $what "zones")) -}}{{- $_ := set $wanted .name true -}}{{- end -}}
 {{- $missing := list -}}
 {{- range index $before $what -}}{{- if not (hasKey $wanted .name) -}}{{- $missing = append $missing .name -}}{{- end -}}{{- end -}}
-{{- if and $missing $hasFailed -}}
-{{- fail (printf "%s: the cluster has %s, and these values take that away. Revision %d has failed, but is in force, and Helm reuses the values from before it: give yours again (--values). If it is meant, take that out after an upgrade that succeeds" $what (join ", " $missing) (int $before.revision)) -}}
+{{- if and $missing (or $hasFailed $isForgotten) -}}
+{{- fail (printf "%s: the cluster has %s, and these values take that away. Revision %d has failed or was interrupted, but is in force, and Helm reuses the values from before it: give yours again (--values). If it is meant, take that out after an upgrade that succeeds" $what (join ", " $missing) (int $before.revision)) -}}
 {{- end -}}
 {{- if and (gt (len $missing) 1) (gt (mul 2 (len $missing)) (len (index $before $what))) -}}
 {{- fail (printf "%s: these values take %d of %d away at once: %s. A list in one values file replaces that of another, it does not add to it. If it is meant, take them out in steps" $what (len $missing) (len (index $before $what)) (join ", " $missing)) -}}

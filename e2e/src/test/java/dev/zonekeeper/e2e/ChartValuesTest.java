@@ -127,6 +127,19 @@ final class ChartValuesTest {
     }
   }
 
+  @Test
+  void nor_what_one_has_brought_of_which_helm_has_no_record() throws IOException {
+    String file =
+        """
+        data: {cluster.json: '{"revision": 2, "zones": [{"name": "example.com"}, {"name": "new.test"}]}'}\
+        """;
+    try (ChartRelease release = ChartRelease.with()) {
+      release.put("ConfigMap", "demo", file);
+
+      assertThatThrownBy(release::install).hasMessageContaining("zones: the cluster has new.test");
+    }
+  }
+
   /** What the cluster was made with, and what is wanted of it then. */
   @ParameterizedTest
   @CsvSource(
