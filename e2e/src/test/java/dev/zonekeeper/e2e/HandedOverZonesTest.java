@@ -10,6 +10,8 @@ import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
 import dev.zonekeeper.kubernetes.ApiServer;
 import dev.zonekeeper.kubernetes.WithApiServer;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -106,27 +108,38 @@ class HandedOverZonesTest {
 
   /** As when a backup is tried in another namespace; after a rename both have the same id. */
   @Test
-  void but_does_not_go_with_a_copy_of_its_resource() {
+  void but_copies_of_its_resources_neither_get_it_nor_take_it_or_its_key_away() {
     Written zone = new Written("copied", "copied.test", "handing");
     zone.rename("handing");
-    JsonNode status = operator.getIn(TENANT, "DNSZone", "copied-new").path("status");
-    operator.applyIn(OTHER, zone("copy", "copied.test", "handing"));
-    operator.awaitReasonIn(OTHER, "DNSZone", "copy", "DuplicateZone");
+    operator.stop();
+    var copyOfZone = copy("DNSZone", "copied-new");
+    var copyOfKey = copy("UpdateKey", "copied");
+    operator.start();
+
+    operator.awaitReasonIn(OTHER, "DNSZone", "copied-new", "DuplicateZone");
+    operator.awaitReasonIn(OTHER, "UpdateKey", "copied", "ZoneNotReady");
+    zone.checkIsWhole("copied-new");
+
+    copyOfKey.delete();
+    copyOfZone.delete();
+    await().atMost(SOON).until(() -> copyOfKey.get() == null && copyOfZone.get() == null);
+    zone.checkIsWhole("copied-new");
+  }
+
+  /** Of the tenant's resource, with its status, in the other namespace. */
+  private Resource<GenericKubernetesResource> copy(String kind, String name) {
+    JsonNode original = operator.getIn(TENANT, kind, name);
+    String spec = original.path("spec").toString();
+    operator.applyIn(OTHER, manifest(kind, name, spec.substring(1, spec.length() - 1)));
     var copy =
         operator
             .client()
-            .genericKubernetesResources("zonekeeper.dev/v1alpha1", "DNSZone")
+            .genericKubernetesResources("zonekeeper.dev/v1alpha1", kind)
             .inNamespace(OTHER)
-            .withName("copy");
-    operator.stop();
-    var _ =
-        copy.subresource("status")
-            .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":%s}".formatted(status));
-    copy.delete();
-    operator.start();
-    await().atMost(SOON).until(() -> copy.get() == null);
-
-    zone.checkIsWhole("copied-new");
+            .withName(name);
+    String status = "{\"status\":%s}".formatted(original.path("status"));
+    var _ = copy.subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), status);
+    return copy;
   }
 
   /** A zone of the tenant's, with a key that has written to it. */

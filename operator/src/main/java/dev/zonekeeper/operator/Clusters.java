@@ -532,7 +532,10 @@ final class Clusters {
   boolean has(DnsZone zone, Name name, Place place) throws NotReady, IOException {
     try {
       return switch (wishes(place).owner(name, id(zone))) {
-        case THIS -> true;
+        // A copy in another namespace may have the same id.
+        case THIS ->
+            wishes(place).namespaceOf(name).stream()
+                .allMatch(zone.getMetadata().getNamespace()::equals);
         case CLUSTER -> Tenancy.isGiven(zone, name, resources);
         case ANOTHER, NOBODY -> false;
       };

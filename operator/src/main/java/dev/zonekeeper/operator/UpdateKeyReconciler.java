@@ -103,11 +103,37 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   public UpdateControl<UpdateKey> reconcile(UpdateKey key, Context<UpdateKey> context)
       throws InterruptedException {
     resources.awaitComplete();
+    key.setStatus(ownStatus(key));
     try {
       return threads.with(key, () -> bringOrTell(key, context));
     } catch (NotReady waits) {
       return UpdateControl.<UpdateKey>noUpdate().rescheduleAfter(waits.pause());
     }
+  }
+
+  /**
+   * That of a copy, as from a backup in another namespace, names the keys of the original: they are
+   * not this one's to change or revoke.
+   */
+  private static UpdateKeyStatus ownStatus(UpdateKey key) {
+    UpdateKeyStatus said = key.getStatus();
+    if (said == null || said.keyName() == null) {
+      return said;
+    }
+    if (!Rotation.isOf(key, said.keyName())) {
+      return new UpdateKeyStatus(
+          said.conditions(), said.observedGeneration(), null, null, null, null, null);
+    }
+    return new UpdateKeyStatus(
+        said.conditions(),
+        said.observedGeneration(),
+        said.keyName(),
+        said.cluster(),
+        said.secretName(),
+        said.rotatedAt(),
+        Optional.ofNullable(said.previousKeyName())
+            .filter(name -> Rotation.isOf(key, name))
+            .orElse(null));
   }
 
   private UpdateControl<UpdateKey> bringOrTell(UpdateKey key, Context<UpdateKey> context) {
@@ -548,6 +574,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
   @Override
   public DeleteControl cleanup(UpdateKey key, Context<UpdateKey> context) throws Exception {
     resources.awaitComplete();
+    key.setStatus(ownStatus(key));
     try {
       return threads.with(key, () -> revoke(key));
     } catch (NotReady waits) {

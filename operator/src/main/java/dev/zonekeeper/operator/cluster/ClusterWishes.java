@@ -154,6 +154,11 @@ public final class ClusterWishes {
     return added(zone).flatMap(ClusterFile.Zone::id).filter(ClusterWishes::isOfResource);
   }
 
+  /** The namespace for which a zone is there; empty: that is not said. */
+  public Optional<String> namespaceOf(Name zone) throws IOException, ConfigException {
+    return added(zone).flatMap(ClusterFile.Zone::owner);
+  }
+
   /** Those of all zones that are asked for here. */
   public Map<Name, String> ids() throws IOException, ConfigException {
     Map<Name, String> ids = new HashMap<>();
