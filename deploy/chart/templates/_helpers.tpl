@@ -18,10 +18,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
 {{- end }}
 
-{{/* Annotations of what outlives the release. A Kustomization of Flux does not know Helm's. */}}
+{{/* Annotations of what outlives the release. A Kustomization of Flux does not know Helm's, nor does Argo CD when it prunes. */}}
 {{- define "zonekeeper.kept" -}}
 helm.sh/resource-policy: keep
 kustomize.toolkit.fluxcd.io/prune: disabled
+argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{- end }}
 
 {{- define "zonekeeper.image" -}}

@@ -217,7 +217,8 @@ spec:
       secret:
         secretName: {{ include "zonekeeper.keysSecret" $ }}
         defaultMode: 0440
-        optional: true
+        {{- /* With emptyDir there is no before: a misspelt name would roll out, and lock all clients out. */}}
+        optional: {{ not (and $.Values.keys.existingSecret (eq $.Values.storage.type "emptyDir")) }}
     - name: added
       configMap:
         name: {{ $cluster }}-added

@@ -244,6 +244,17 @@ final class ChartObjectsTest {
   }
 
   @Test
+  void a_pod_without_a_volume_waits_for_keys_of_ones_own() throws IOException {
+    try (ChartRelease own =
+        ChartRelease.with("keys: {existingSecret: typo}", "storage: {type: emptyDir}")) {
+      assertThat(own.pod("demo-primary").at("/spec/volumes"))
+          .filteredOn(volume -> volume.path("name").asText().equals("keys"))
+          .map(volume -> volume.at("/secret/optional").asBoolean())
+          .containsExactly(false);
+    }
+  }
+
+  @Test
   void keys_are_files_that_only_the_member_reads_and_never_environment() {
     for (String kind : List.of("primary", "secondary")) {
       for (JsonNode volume : release.pod("demo-" + kind).at("/spec/volumes")) {
@@ -375,10 +386,12 @@ final class ChartObjectsTest {
   }
 
   @Test
-  void what_helm_keeps_flux_does_not_prune() {
+  void what_helm_keeps_neither_flux_nor_argo_cd_prunes() {
     assertThat(release.all())
         .map(object -> object.at("/metadata/annotations"))
         .filteredOn(annotations -> annotations.has("helm.sh/resource-policy"))
+        .allMatch(annotations ->
+            annotations.path("argocd.argoproj.io/sync-options").asText().contains("Prune=false"))
         .map(annotations -> annotations.path("kustomize.toolkit.fluxcd.io/prune").asText())
         .hasSize(7)
         .containsOnly("disabled");
