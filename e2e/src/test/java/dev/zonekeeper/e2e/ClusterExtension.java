@@ -1,5 +1,6 @@
 package dev.zonekeeper.e2e;
 
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
@@ -18,7 +20,10 @@ import org.opentest4j.TestAbortedException;
  * in {@code target/e2e}.
  */
 final class ClusterExtension
-    implements BeforeAllCallback, BeforeEachCallback, TestExecutionExceptionHandler {
+    implements BeforeAllCallback,
+        BeforeEachCallback,
+        TestExecutionExceptionHandler,
+        LifecycleMethodExecutionExceptionHandler {
   private static final Namespace NAMESPACE = Namespace.create(ClusterExtension.class);
   private static final int LINES_PER_MEMBER = 60;
 
@@ -93,17 +98,33 @@ final class ClusterExtension
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
       throws Throwable {
+    throw withLogs(context, thrown);
+  }
+
+  @Override
+  public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable thrown)
+      throws Throwable {
+    throw withLogs(context, thrown);
+  }
+
+  @Override
+  public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable thrown)
+      throws Throwable {
+    throw withLogs(context, thrown);
+  }
+
+  private Throwable withLogs(ExtensionContext context, Throwable thrown) {
     if (thrown instanceof TestAbortedException || holder.cluster == null) {
-      throw thrown;
+      return thrown;
     }
     holder.hasFailed = true;
     Path kept =
         Path.of("target", "e2e", context.getRequiredTestClass().getSimpleName())
-            .resolve(context.getRequiredTestMethod().getName())
+            .resolve(context.getTestMethod().map(Method::getName).orElse("all"))
             .resolve(context.getDisplayName().replaceAll("[^A-Za-z0-9]+", "_"))
             .toAbsolutePath();
     holder.cluster.logs().keep(kept);
-    throw new AssertionError(
+    return new AssertionError(
         "%s%n%n%s%nThe whole of it is in %s"
             .formatted(
                 thrown.getMessage(), holder.cluster.logs().sinceMark(LINES_PER_MEMBER), kept),
