@@ -2,7 +2,6 @@ package dev.zonekeeper.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.cluster.config.ConfigException;
 import dev.zonekeeper.dns.TsigKey;
@@ -24,8 +23,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -52,14 +49,6 @@ final class Clusters {
   private static final int DNS_PORT = 53;
   private static final Duration SOON = Duration.ofSeconds(2);
 
-  /**
-   * Annotation of a zone: the id of the one that it goes on with, or {@link #ANEW} and the
-   * beginning of the id of the one that it takes the place of.
-   */
-  private static final String ID = "zonekeeper.dev/zone-id";
-
-  private static final String ANEW = "new-";
-  private static final int ANEW_DIGITS = 8;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Resources resources;
@@ -70,7 +59,7 @@ final class Clusters {
   private final Deletions deletions;
   private final KeySecrets keys;
   private final Runnable beforeUpdate;
-  private final boolean isAllSeen;
+  private final Heirs heirs;
   private final Map<Place, ClusterWishes> wishes = new ConcurrentHashMap<>();
 
   /**
@@ -111,7 +100,7 @@ final class Clusters {
     this.leftOver = leftOver;
     this.deletions = deletions;
     this.keys = new KeySecrets(client);
-    this.isAllSeen = isAllSeen;
+    this.heirs = new Heirs(resources, client, this::isThere, isAllSeen);
     this.resources = resources;
     this.client = client;
     this.api = api;
@@ -213,14 +202,14 @@ final class Clusters {
   private Target targetOf(DnsZone zone, Name name, Place place, boolean isGiven)
       throws NotReady, IOException, ConfigException {
     ClusterWishes cluster = wishes(place);
-    String id = id(zone);
+    String id = ZoneIds.of(zone);
     String namespace = zone.getMetadata().getNamespace();
     Owner owner = cluster.owner(name, id);
     boolean wasKept = false;
     switch (owner) {
       case THIS -> {}
       case ANOTHER -> {
-        inherit(zone, name, cluster);
+        heirs.inherit(zone, name, cluster);
         throw new NotReady("DuplicateZone", "another resource has it, or had it just now", SOON);
       }
       case NOBODY -> {
@@ -270,60 +259,13 @@ final class Clusters {
         place,
         Optional.empty(),
         owner != Owner.CLUSTER,
-        wasKept || (owner == Owner.THIS && goesOn(zone) && placeWas(zone).isEmpty()));
-  }
-
-  /**
-   * Has a zone that was made for a resource which is gone, because somebody took its finalizer off,
-   * or which came back from a backup as another one.
-   */
-  private void inherit(DnsZone zone, Name name, ClusterWishes cluster)
-      throws NotReady, IOException, ConfigException {
-    Optional<String> left = cluster.idOf(name).filter(this::isLeftBehind);
-    if (left.isEmpty()) {
-      return;
-    }
-    boolean isItsAlone = Tenancy.isGivenAlone(zone, name, resources);
-    if (isItsAlone && annotation(zone).isEmpty() && placeWas(zone).isPresent()) {
-      LOG.info("{} was there for its resource: the list, or the resource, is from a backup", name);
-      cluster.ownZoneInstead(
-          new Wanted(name, left.get(), zone.getMetadata().getNamespace(), notify(zone.getSpec())));
-      return;
-    }
-    if (!isAllSeen) {
-      return;
-    }
-    if (!isItsAlone) {
-      throw new NotReady(
-          "LeftBehind",
-          "the zone of a resource that is gone is served under this name; the provider can give it to this namespace alone (tenants: zones)");
-    }
-    // Of this one only: the annotation may come back from a backup, too.
-    String anew = ANEW + left.get().substring(0, ANEW_DIGITS);
-    if (annotation(zone).equals(Optional.of(anew))) {
-      LOG.info("{} was made for a resource that is gone; it is taken away", name);
-      cluster.withoutZones(Map.of(name, left.get()));
-      return;
-    }
-    throw new NotReady(
-        "LeftBehind",
-        "the zone of a resource that is gone is served under this name: the annotation %s: %s takes that away and begins anew, and %s: %s goes on with it"
-            .formatted(ID, anew, ID, left.get()),
-        SOON);
+        wasKept || (owner == Owner.THIS && ZoneIds.goesOn(zone) && placeWas(zone).isEmpty()));
   }
 
   private boolean isLetIn(String id, Place place) {
     return resources
         .all(DnsZone.class)
-        .anyMatch(zone -> id(zone).equals(id) && placeWas(zone).equals(Optional.of(place)));
-  }
-
-  private boolean isLeftBehind(String id) {
-    return resources.all(DnsZone.class).map(Clusters::id).noneMatch(id::equals);
-  }
-
-  private static Optional<String> annotation(DnsZone zone) {
-    return Optional.ofNullable(zone.getMetadata().getAnnotations()).map(all -> all.get(ID));
+        .anyMatch(zone -> ZoneIds.of(zone).equals(id) && placeWas(zone).equals(Optional.of(place)));
   }
 
   /** What is known of a server that somebody else runs; empty: it is a cluster of ours. */
@@ -355,7 +297,7 @@ final class Clusters {
     Place place = was.get();
     Optional<Bind9ClusterSpec.External> external = external(place);
     if (external.isPresent()) {
-      return isLeftToAnother(zone, place, false)
+      return heirs.isLeftToAnother(zone, place, false)
           ? Optional.empty()
           : Optional.of(
               outside(place.namespace, external.get().address(), external.get().keySecret()));
@@ -371,99 +313,28 @@ final class Clusters {
     }
     try {
       ClusterWishes cluster = wishes(place);
-      Owner owner = cluster.owner(name, id(zone));
+      Owner owner = cluster.owner(name, ZoneIds.of(zone));
       if (owner == Owner.CLUSTER) {
-        return isLeftToAnother(zone, place, false)
+        return heirs.isLeftToAnother(zone, place, false)
             ? Optional.empty()
             : Optional.of(
                 new NameServer(updates(place), Optional.of(cluster.key()), beforeUpdate, true));
       }
       Map<Name, String> ids = new HashMap<>();
       if (owner == Owner.THIS) {
-        if (isLeftToAnother(zone, place, true)) {
+        if (heirs.isLeftToAnother(zone, place, true)) {
           return Optional.empty();
         }
         List<DnsZone> others = goingFrom(place, cluster);
         deletions.checkAreAll(Stream.concat(Stream.of(zone), others.stream()).toList());
-        others.forEach(other -> ids.put(ZoneClaims.name(other), id(other)));
+        others.forEach(other -> ids.put(ZoneClaims.name(other), ZoneIds.of(other)));
       }
-      ids.put(name, id(zone));
+      ids.put(name, ZoneIds.of(zone));
       cluster.withoutZones(ids);
       return Optional.empty();
     } catch (ConfigException no) {
       throw new IOException(no.getMessage(), no);
     }
-  }
-
-  /**
-   * Whether another resource goes on with the zone of one that is deleted; its heir is given it.
-   *
-   * @param isMade whether the zone was made for a resource, and has its id
-   */
-  private boolean isLeftToAnother(DnsZone zone, Place place, boolean isMade) {
-    if (isShared(zone, place, isMade)) {
-      return true;
-    }
-    Optional<DnsZone> heir = heirOf(zone, place);
-    heir.ifPresent(one -> leave(zone, one, place, isMade));
-    return heir.isPresent();
-  }
-
-  /** Whether one that stays has the same zone: an heir, or the one of which this is a copy. */
-  private boolean isShared(DnsZone zone, Place place, boolean isMade) {
-    return Tenancy.having(ZoneClaims.name(zone), place, resources)
-        .filter(other -> !other.getMetadata().getUid().equals(zone.getMetadata().getUid()))
-        .anyMatch(other -> !other.isMarkedForDeletion() && (!isMade || id(other).equals(id(zone))));
-  }
-
-  /**
-   * The resource of the same namespace that waits for the zone: to GitOps a new name is a new
-   * resource, and the deletion of the old one. Whether it would be let in by itself does not count.
-   * Not one that asks for other content.
-   */
-  private Optional<DnsZone> heirOf(DnsZone zone, Place place) {
-    return Tenancy.namesakes(zone, resources)
-        .filter(other -> !other.isMarkedForDeletion() && placeWas(other).isEmpty())
-        .filter(other -> Tenancy.means(other, zone, place, resources) || namesNoCluster(other))
-        .filter(other -> annotation(other).stream().allMatch(id(zone)::equals))
-        .filter(other ->
-            other.getSpec().importFrom() == null
-                || other.getSpec().importFrom().equals(zone.getSpec().importFrom()))
-        .min(
-            Comparator.comparing((DnsZone other) -> annotation(other).isEmpty())
-                .thenComparing(other -> other.getMetadata().getCreationTimestamp())
-                .thenComparing(other -> other.getMetadata().getUid()));
-  }
-
-  /** As by a misspelt name, or before its provider has come: it may mean any. */
-  private boolean namesNoCluster(DnsZone zone) {
-    DnsZoneSpec spec = zone.getSpec();
-    if (spec.clusterProviderRef() != null) {
-      return resources.find(ClusterBind9Provider.class, null, spec.clusterProviderRef()).isEmpty();
-    }
-    Place place = new Place(zone.getMetadata().getNamespace(), spec.clusterRef());
-    return resources.find(Bind9Cluster.class, place.namespace, place.name).isEmpty()
-        && !isThere(place);
-  }
-
-  /** The heir gets the status: so it has been let in, and what was declared is its own. */
-  private void leave(DnsZone zone, DnsZone heir, Place place, boolean isMade) {
-    LOG.info("{} is left to DNSZone {}", zone.getSpec().zoneName(), heir.getMetadata().getName());
-    ObjectNode status =
-        zone.getStatus() == null ? JSON.createObjectNode() : JSON.valueToTree(zone.getStatus());
-    status.put("cluster", place.path()).remove(List.of("conditions", "observedGeneration"));
-    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
-    if (isMade) {
-      status.put("zoneId", id(zone));
-      String forBackups =
-          "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(ID, id(zone));
-      var _ = client.resource(heir).patch(merge, forBackups);
-    }
-    var _ =
-        client
-            .resource(heir)
-            .subresource("status")
-            .patch(merge, "{\"status\":%s}".formatted(status));
   }
 
   /** Those that are being deleted, still have their zones there, and leave them to nobody. */
@@ -475,19 +346,14 @@ final class Clusters {
         .filter(zone -> zone.isMarkedForDeletion() && placeWas(zone).equals(Optional.of(place)))
         .filter(zone ->
             zone.hasFinalizer(ZonekeeperOperator.FINALIZER)
-                && id(zone).equals(there.get(ZoneClaims.name(zone))))
-        .filter(zone -> !isShared(zone, place, true) && heirOf(zone, place).isEmpty())
+                && ZoneIds.of(zone).equals(there.get(ZoneClaims.name(zone))))
+        .filter(zone -> !heirs.hasAny(zone, place))
         .toList();
-  }
-
-  /** Whether it names another resource's zone as its own. */
-  private static boolean goesOn(DnsZone zone) {
-    return annotation(zone).filter(ClusterWishes::isOfResource).isPresent();
   }
 
   /** Where it may be without its status saying so yet: not if a copy would mean another's. */
   private Optional<Place> askedFor(DnsZone zone, Name name) {
-    if (goesOn(zone)) {
+    if (ZoneIds.goesOn(zone)) {
       return Optional.empty();
     }
     try {
@@ -512,18 +378,6 @@ final class Clusters {
     return configMap(place, "-added").isPresent() || configMap(place, "").isPresent();
   }
 
-  /** A zone that is made again is another one, and begins without the data of the first. */
-  private static String id(DnsZone zone) {
-    return inheritedId(zone).orElseGet(() -> zone.getMetadata().getUid().replace("-", ""));
-  }
-
-  /** That of another resource's zone which it goes on with, also when the annotation is gone. */
-  static Optional<String> inheritedId(DnsZone zone) {
-    return annotation(zone)
-        .or(() -> Optional.ofNullable(zone.getStatus()).map(DnsZoneStatus::zoneId))
-        .filter(ClusterWishes::isOfResource);
-  }
-
   /**
    * Whether a resource has the zone where its status says, and may still have it.
    *
@@ -531,7 +385,7 @@ final class Clusters {
    */
   boolean has(DnsZone zone, Name name, Place place) throws NotReady, IOException {
     try {
-      return switch (wishes(place).owner(name, id(zone))) {
+      return switch (wishes(place).owner(name, ZoneIds.of(zone))) {
         // A copy in another namespace may have the same id.
         case THIS ->
             wishes(place).namespaceOf(name).stream()
@@ -550,7 +404,7 @@ final class Clusters {
    */
   boolean serves(DnsZone zone, Name name, Place place) throws NotReady, IOException {
     try {
-      Owner owner = wishes(place).owner(name, id(zone));
+      Owner owner = wishes(place).owner(name, ZoneIds.of(zone));
       return owner == Owner.THIS || owner == Owner.CLUSTER;
     } catch (ConfigException no) {
       throw new IOException(no.getMessage(), no);
@@ -614,7 +468,7 @@ final class Clusters {
           all.add(
               new Wanted(
                   ZoneClaims.name(zone),
-                  id(zone),
+                  ZoneIds.of(zone),
                   zone.getMetadata().getNamespace(),
                   told(zone, place)));
         } catch (NotReady | IllegalArgumentException neverServed) {
@@ -737,7 +591,8 @@ final class Clusters {
         .toList();
   }
 
-  private static List<InetSocketAddress> notify(DnsZoneSpec zone) throws NotReady {
+  /** Whom a zone names to be notified. */
+  static List<InetSocketAddress> notify(DnsZoneSpec zone) throws NotReady {
     try {
       return zone.alsoNotify() == null
           ? List.of()

@@ -250,7 +250,7 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
                 .filter(zone -> zone.getStatus() == null || zone.getStatus().serial() == null)
                 .filter(zone ->
                     Tenancy.waitsFor(zone, resources).isPresent()
-                        || Clusters.inheritedId(zone).isPresent())
+                        || ZoneIds.inherited(zone).isPresent())
                 .map(ZoneClaims::name)
                 .filter(name -> !Tenancy.isAnothers(namespace, name, place, resources)));
   }

@@ -356,7 +356,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
         kept.setsInWords(),
         kept.digestsInWords(),
         target.address().orElse(null),
-        Clusters.inheritedId(zone).orElse(null));
+        ZoneIds.inherited(zone).orElse(null));
   }
 
   /** Writes down what must be known to whoever comes after this process. */
@@ -470,7 +470,7 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
             content.kept().setsInWords(),
             content.kept().digestsInWords(),
             target.address().orElse(null),
-            Clusters.inheritedId(zone).orElse(null));
+            ZoneIds.inherited(zone).orElse(null));
     return statuses.next(zone, next);
   }
 
