@@ -65,20 +65,26 @@ final class NewZones {
   private final CatalogWriter catalog;
   private final AskedZones asked;
   private final RefusedZones refused;
+  private final Consumer<String> onStep;
 
+  /**
+   * @param onStep told what is done next, in a sentence
+   */
   NewZones(
       MemberParts parts,
       NamedKeeper named,
       CommitDesk desk,
       CatalogWriter catalog,
       AskedZones asked,
-      RefusedZones refused) {
+      RefusedZones refused,
+      Consumer<String> onStep) {
     this.parts = parts;
     this.named = named;
     this.desk = desk;
     this.catalog = catalog;
     this.asked = asked;
     this.refused = refused;
+    this.onStep = onStep;
   }
 
   /** Makes the next of them, or refuses them, and returns whether more are left. */
@@ -90,6 +96,7 @@ final class NewZones {
     }
     List<CatalogZone> next = missing.subList(0, Math.min(missing.size(), MADE_AT_A_TIME));
     try {
+      onStep.accept("it tries the seeds of new zones");
       List<CatalogZone> seeded = seeded(refused.takenByNamed(now, next, wish), wish);
       long wanted = missing.stream().filter(zone -> !refused.contains(zone.name())).count();
       make(now, seeded, wish);
@@ -131,6 +138,7 @@ final class NewZones {
     LOG.info("making {} zone(s)", added.size());
     asked.add(added.stream().map(CatalogZone::spec).toList(), wish); // by now
     Set<Name> names = added.stream().map(z -> z.spec().zone()).collect(Collectors.toSet());
+    onStep.accept("its named loads new zones");
     Set<Name> notLoaded;
     try {
       notLoaded = catalog.serve(now.with(added.stream().map(NewZones::untouched).toList()));
@@ -142,6 +150,7 @@ final class NewZones {
       refused.add(name, "named does not load it: " + why, wish);
       names.remove(name);
     }
+    onStep.accept("it checks the records of new zones");
     Map<Name, ZoneSerials> serials = serials(names, now, wish);
     names.retainAll(serials.keySet());
     Catalog made =
@@ -153,12 +162,14 @@ final class NewZones {
                 .map(zone -> new CatalogZone(zone, Stage.NEW))
                 .toList());
     LOG.info("named has loaded {} new zone(s); the members get them", names.size());
+    onStep.accept("the members get new zones");
     catalog.commit(now, made);
     catalog.serve(made);
     desk.raiseNew();
     Set<Name> notHeld = notHeld(names, wish);
     names.removeAll(notHeld);
     LOG.info("the members hold {} new zone(s); clients get them", names.size());
+    onStep.accept("it opens new zones to clients");
     catalog.become(made, made.without(notHeld).with(Stage.SERVED, names));
     desk.raiseNew(); // another epoch may have begun meanwhile
   }

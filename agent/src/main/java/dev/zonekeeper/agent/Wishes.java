@@ -88,6 +88,7 @@ final class Wishes {
 
   private volatile String carriedOut = "";
   private volatile String waitsFor;
+  private volatile String step;
 
   Wishes(MemberParts parts, NamedKeeper named, MemberZones zones, CommitDesk desk, Leader leader) {
     this.parts = parts;
@@ -149,6 +150,7 @@ final class Wishes {
     return new ClusterFileStatus(
         done,
         waitsFor,
+        step,
         why,
         why.keySet().stream().filter(served::contains).toList(),
         staticZones());
@@ -252,7 +254,12 @@ final class Wishes {
               .formatted(wish.numberOfRights(), parts.name(), most));
     }
     now = catalog.become(now, now.with(otherRights(now, wish)));
-    areMoreToMake = new NewZones(parts, named, desk, catalog, asked, refused).makeSome(now, wish);
+    var newZones = new NewZones(parts, named, desk, catalog, asked, refused, next -> step = next);
+    try {
+      areMoreToMake = newZones.makeSome(now, wish);
+    } finally {
+      step = null;
+    }
     return verdict;
   }
 

@@ -169,7 +169,7 @@ public final class StubAgent {
         Map.of(),
         serials,
         leads
-            ? new ClusterFileStatus(cluster.digest(), null, Map.of(), List.of(), List.of())
+            ? new ClusterFileStatus(cluster.digest(), null, null, Map.of(), List.of(), List.of())
             : null,
         List.of(),
         0L);

@@ -355,6 +355,11 @@ public record ClusterStatus(
                 + " has the lease, and the cluster file names it no more; if it has to stay, put it back");
   }
 
+  /** See {@link ClusterFileStatus#step}. */
+  Optional<String> step() {
+    return carriedOut().map(ClusterFileStatus::step);
+  }
+
   private Optional<ClusterFileStatus> carriedOut() {
     return leading().map(MemberStatus::clusterFile);
   }
@@ -375,7 +380,9 @@ public record ClusterStatus(
       return Optional.empty();
     }
     return Optional.of(
-        leader().get() + " has not done it yet" + waitsFor().map(why -> ": " + why).orElse(""));
+        leader().get()
+            + " has not done it yet"
+            + step().or(this::waitsFor).map(why -> ": " + why).orElse(""));
   }
 
   /** The form that scripts depend on. */

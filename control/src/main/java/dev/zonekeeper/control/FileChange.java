@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Changes the cluster file, and waits until the leader has done what it asks for now. */
 final class FileChange {
   private static final Duration TAKES_CHANGES = Duration.ofSeconds(5);
+
+  /** For each step of the leader: a large zone takes it minutes in all. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private enum Kind {
@@ -173,6 +175,7 @@ final class FileChange {
                 ? Optional.of("no member runs any more")
                 : last.get().notCarriedOut(place.cluster());
           },
+          () -> Optional.ofNullable(last.get()).flatMap(ClusterStatus::step),
           LIMIT);
     } catch (OperationFailed late) {
       throw OperationFailed.notDone(

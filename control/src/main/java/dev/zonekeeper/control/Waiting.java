@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Waits for a condition with a deadline and says, whenever that changes, what is still missing. */
 public final class Waiting {
@@ -35,7 +38,20 @@ public final class Waiting {
    * @throws OperationFailed the time is over; the message says what is missing
    */
   public void until(Condition condition, Duration atMost) throws OperationFailed {
+    until(condition, Optional::empty, atMost);
+  }
+
+  /**
+   * The same for work that goes in steps.
+   *
+   * @param step where the work is, after each look
+   * @param atMost begins anew with each step; not with one that is done again
+   */
+  void until(Condition condition, Supplier<Optional<String>> step, Duration atMost)
+      throws OperationFailed {
+    Set<String> steps = new HashSet<>();
     Instant start = clock.instant();
+    Instant deadline = start.plus(atMost);
     Instant next = start.plus(PATIENCE);
     String said = "";
     while (true) {
@@ -45,9 +61,13 @@ public final class Waiting {
       if (missing.isEmpty()) {
         return;
       }
-      if (now.isAfter(start.plus(atMost))) {
+      if (step.get().filter(steps::add).isPresent()) {
+        deadline = now.plus(atMost);
+      }
+      if (now.isAfter(deadline)) {
+        Duration waited = Duration.between(start, deadline);
         throw OperationFailed.notDone(
-            "gave up after " + atMost.toSeconds() + " s: " + missing.get());
+            "gave up after " + waited.toSeconds() + " s: " + missing.get());
       }
       if (now.isAfter(next) && !missing.get().equals(said)) {
         said = missing.get();

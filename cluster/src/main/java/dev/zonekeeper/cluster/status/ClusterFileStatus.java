@@ -13,6 +13,8 @@ import java.util.TreeMap;
  * @param carriedOut the digest of the last cluster file of which all is done, or refused; empty for
  *     none in this term
  * @param waitsFor why it is not further, or null
+ * @param step what it does just now for new zones, in a sentence, or null; a large zone keeps it at
+ *     each step for seconds
  * @param refused what cannot be done, by zone, and why
  * @param servedAllTheSame those of them that are there, and of which only rights are refused
  * @param signedElsewhere the zones that it asks for and that are there as static ones
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 public record ClusterFileStatus(
     String carriedOut,
     String waitsFor,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String step,
     Map<String, String> refused,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> servedAllTheSame,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> signedElsewhere) {

@@ -47,7 +47,12 @@ class MemberStatusTest {
             Map.of("example.org", List.of("primary-1")),
             Map.of("example.com", 196611L),
             new ClusterFileStatus(
-                "0123", "named", Map.of("bad.example", "named refuses it"), List.of(), List.of()),
+                "0123",
+                "named",
+                "named loads them",
+                Map.of("bad.example", "named refuses it"),
+                List.of(),
+                List.of()),
             List.of(new HeldBack("key dhcp.", "transfers", "has the most")),
             0L);
 
