@@ -20,6 +20,8 @@ import org.xbill.DNS.Name;
  * may have been away for a moment when this one's turn came. To each once for each zone, so that
  * the lead does not go round among members that all lack something; again only if that one has
  * begun anew, for it may have died when it was to take over.
+ *
+ * <p>One that lacks most of the clients' keys hands the lead to a member that has more of them.
  */
 final class BetterLeader {
   private static final Logger LOG = LoggerFactory.getLogger(BetterLeader.class);
@@ -54,7 +56,8 @@ final class BetterLeader {
       Optional<Long> epoch = member.ownEpoch();
       for (MemberId other : epoch.isPresent() ? member.inSync() : Set.<MemberId>of()) {
         try {
-          handOverIfItCan(other, epoch.get());
+          handOverForKeys(other);
+          handOverForZones(other, epoch.get());
         } catch (IOException e) {
           LOG.debug("{} does not get the lead now", other, e);
         }
@@ -62,7 +65,20 @@ final class BetterLeader {
     }
   }
 
-  private void handOverIfItCan(MemberId other, long epoch)
+  private void handOverForKeys(MemberId other) throws IOException, InterruptedException {
+    ClientKeys.Count own = parts.clientKeys().count();
+    if (!own.lacksMost()) {
+      return;
+    }
+    boolean isBetter =
+        member.others().answers(Set.of(other.name())).orElse(List.of()).stream()
+            .anyMatch(facts -> facts.is("ready") && own.isWorseThan(facts));
+    if (isBetter && store.handOver(parts.name(), other)) {
+      LOG.warn("{} is to lead: it has keys of clients that this member lacks", other);
+    }
+  }
+
+  private void handOverForZones(MemberId other, long epoch)
       throws IOException, InterruptedException {
     List<Try> open = openWith(other, epoch);
     for (Try one : open) {

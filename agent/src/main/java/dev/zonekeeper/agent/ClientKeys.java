@@ -1,6 +1,7 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.named.NamedConf;
+import dev.zonekeeper.agent.peer.Facts;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -37,6 +38,22 @@ final class ClientKeys {
 
   static final Name OF_THE_AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
 
+  /** How many keys the cluster file names, and how many this member has. */
+  record Count(int named, int held) {
+    /** As one does that has begun with an empty disk while their Secret was gone. */
+    boolean lacksMost() {
+      return named > 2 * held;
+    }
+
+    /** Whether clients are better off at the member that says this of itself. */
+    boolean isWorseThan(Facts other) {
+      return lacksMost() && other.number(HELD) > held;
+    }
+  }
+
+  /** Among a member's facts: how many it has. */
+  static final String HELD = "client-keys";
+
   private final Supplier<ClusterFile> cluster;
   private final Supplier<ClusterKeys> members;
   private final Predicate<String> algorithms;
@@ -50,6 +67,7 @@ final class ClientKeys {
   private Map<Name, String> complaints = Map.of();
   private Set<Name> withIdleRules = Set.of();
   private volatile KeyRing ring = KeyRing.of(List.of());
+  private volatile Count count = new Count(0, 0);
 
   /**
    * Reads nothing yet.
@@ -87,6 +105,11 @@ final class ClientKeys {
       Thread.ofPlatform().name("client-keys").daemon().start(this::lookAside);
     }
     return ring;
+  }
+
+  /** As they were read last. */
+  Count count() {
+    return count;
   }
 
   private synchronized void lookAside() {
@@ -161,6 +184,7 @@ final class ClientKeys {
     keys = next;
     complaints = wrong;
     ring = KeyRing.of(next.values());
+    count = new Count(now.keys().size(), next.size());
     tellOfIdleRules(now);
   }
 

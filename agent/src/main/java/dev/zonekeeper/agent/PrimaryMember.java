@@ -607,7 +607,8 @@ final class PrimaryMember
                 standing.role().inWords(),
                 leadsWell,
                 hears)
-            .with(Stocktaking.INVENTORY, Long.toString(stocktaking.number()));
+            .with(Stocktaking.INVENTORY, Long.toString(stocktaking.number()))
+            .with(ClientKeys.HELD, Integer.toString(parts.clientKeys().count().held()));
     if (dataCheck.findsDamage()) {
       facts = facts.with(DataCheck.DAMAGED, "yes");
     }

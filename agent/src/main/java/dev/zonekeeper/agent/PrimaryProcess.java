@@ -99,6 +99,10 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   private final NamedKeeper named;
   private final PrimaryMember member;
   private final BetterLeader betterLeader;
+
+  /** What another member said last as leader. */
+  private volatile Facts ofLeader = new Facts(Map.of());
+
   private final DnsPool forQueries;
   private final Growth growth;
   private final DeletedNames deletedNames;
@@ -364,6 +368,7 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
                 new Heartbeats.Listener() {
                   @Override
                   public void heard(Facts leader) {
+                    ofLeader = leader;
                     member.heard(leader);
                     election.post(new Event.LeaderHeard(leader.number("epoch")));
                     leader.ownLease().ifPresent(l -> election.post(new Event.LeaseHeard(l)));
@@ -545,13 +550,22 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
     if (!named.isHealthy()) {
       return Optional.of("named does not answer");
     }
-    Optional<String> unfit = parts.keepsFromLeading();
+    Optional<String> unfit = parts.keepsFromLeading().or(this::lackOfKeys);
     if (unfit.isPresent() && !(election.now() instanceof Leadership.Here)) {
       return unfit; // or a rollout would replace those that can lead
     }
     return member.wishes().areFirstZonesToCome()
         ? Optional.of("the cluster's first zones are being made")
         : keepsUp.notReady(election.standing(), MemberParts.now());
+  }
+
+  private Optional<String> lackOfKeys() {
+    ClientKeys.Count own = parts.clientKeys().count();
+    return own.isWorseThan(ofLeader)
+        ? Optional.of(
+            "it has %d of the clients' %d keys, and the leader has more"
+                .formatted(own.held(), own.named()))
+        : Optional.empty();
   }
 
   private MemberStatus status() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.zonekeeper.cluster.config.ClusterFile;
+import dev.zonekeeper.e2e.LocalCluster.Signal;
+import dev.zonekeeper.e2e.LocalCluster.What;
 import dev.zonekeeper.lab.ClusterStatus;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -211,6 +214,40 @@ final class TenantsTest {
     putLarge(status, UpdateKey.read(Path.of(status.keyFile())), "goes-on", LocalCluster.ZONE);
     assertThat(cluster.logs().sinceMark(1000))
         .contains("key missing. is left out", "key garbled. is left out");
+  }
+
+  @Test
+  void who_lacks_the_keys_that_another_has_is_not_ready_and_gives_it_the_lead() throws Exception {
+    ClusterStatus before = cluster.awaitWhole();
+    ClusterStatus.Member keyless = before.member(before.standbys().getFirst());
+    Path keys = cluster.dir().resolve("keys");
+    List<Path> files =
+        ClusterFile.load(cluster.dir().resolve("cluster.json")).keys().stream()
+            .map(ClusterFile.Key::file)
+            .filter(Files::exists)
+            .toList();
+    cluster.kill(keyless.name(), What.BOTH, Signal.KILL);
+    for (Path file : files) {
+      Files.move(file, keys.resolve(file.getFileName() + ".away"));
+    }
+    try {
+      cluster.start(keyless.name());
+      cluster.awaitWhole();
+      await()
+          .atMost(LocalCluster.HEALING)
+          .until(() -> Probe.of(keyless, "/readyz").text().contains("it has 0 of the clients'"));
+
+      cluster.zonekeeper("switchover", "--to", keyless.name()); // it may not see that it was done
+
+      cluster.awaitStatus(
+          "the lead is back",
+          now -> now.epoch() >= before.epoch() + 2 && before.leader().equals(now.leader()));
+    } finally {
+      for (Path file : files) {
+        Files.move(keys.resolve(file.getFileName() + ".away"), file);
+      }
+    }
+    await().atMost(LocalCluster.HEALING).until(() -> Probe.of(keyless, "/readyz").isOk());
   }
 
   @Test

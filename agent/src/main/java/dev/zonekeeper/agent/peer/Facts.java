@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * {@code lease-lineage}, and {@code wanted-primaries}, the primary set that its cluster file asks
  * for. {@code kept-epoch} and {@code kept-revision} say which edition of the lease is on its disk.
  * {@code damaged} says that its named could not load all that it had, {@code leaving} that it ends.
- * {@code inventory} is the number of the last one on its disk. {@code errand} asks for an access to
- * the lease store, or answers it.
+ * {@code inventory} is the number of the last one on its disk, {@code client-keys} that of the
+ * clients' keys that it has. {@code errand} asks for an access to the lease store, or answers it.
  */
 public record Facts(Map<String, String> values) {
   /** The role of a member that only answers queries. */
