@@ -57,7 +57,10 @@ record Wish(ClusterFile file, Map<Name, ClusterFile.Zone> zones, Map<Name, ZoneS
    */
   ZoneSpec anew(Name zone) {
     String own = HexFormat.of().toHexDigits(RANDOM.nextLong());
-    return rights.get(zone).withId(zones.get(zone).id().map(id -> id + "-" + own).orElse(own));
+    ClusterFile.Zone asked = zones.get(zone);
+    return rights
+        .get(zone)
+        .withId(asked.id().or(asked::idIfMade).map(id -> id + "-" + own).orElse(own));
   }
 
   /** Whether it names that zone, and has no seed that it could begin from. */

@@ -185,9 +185,12 @@ final class ClusterVolumes {
         List.of(additions(folder), notes.resolveSibling(Additions.OWNERS), addedKeys(folder)),
         file -> {
           Additions added = Additions.load(additions(folder));
-          ClusterOutline outline =
-              added.withoutMissingKeys(Files::exists).to(ClusterOutline.load(file));
-          removals.see(added, Files.exists(notes) ? Files.readAllLines(notes) : List.of());
+          ClusterOutline values = ClusterOutline.load(file);
+          ClusterOutline outline = added.withoutMissingKeys(Files::exists).to(values);
+          removals.see(
+              added,
+              Files.exists(notes) ? Files.readAllLines(notes) : List.of(),
+              values.zones().stream().map(ClusterFile.Zone::name).collect(Collectors.toSet()));
           return outline;
         },
         outline -> outline.keys().stream().map(ClusterFile.Key::file).toList());

@@ -6,6 +6,7 @@ import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.dns.Copies;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,12 @@ final class Removals {
 
   /** Which zone of each name was asked for first since the last removal, as its note. */
   private final Map<Name, String> awaited = new HashMap<>();
+
+  /**
+   * The notes of added zones that the values have named, too. The zone may have been made for
+   * those, with another id: it is not to be replaced when they name it no more.
+   */
+  private final Set<String> wereInValues = new HashSet<>();
 
   private Additions last = Additions.NONE;
   private long lastRevision;
@@ -102,8 +109,10 @@ final class Removals {
   /**
    * Takes in the list and the notes of now. A note from before the last list has come back with a
    * backup: it is of an earlier zone with the same name and id.
+   *
+   * @param ofValues the zones of the cluster file
    */
-  void see(Additions now, List<String> lines) {
+  void see(Additions now, List<String> lines, Set<Name> ofValues) {
     Notes notes = Notes.of(lines);
     last.zones().stream()
         .filter(zone -> notes.madeAt.getOrDefault(noteFor(zone), -1L) >= lastRevision)
@@ -118,11 +127,18 @@ final class Removals {
         awaited.put(zone.name(), note);
         lacking.remove(zone.name());
       }
+      if (zone.id().isPresent() && ofValues.contains(zone.name())) {
+        wereInValues.add(note);
+      }
+      if (wereInValues.contains(note)) {
+        lacking.put(zone.name(), note);
+      }
     }
+    wereInValues.retainAll(notesFor(now).collect(Collectors.toSet()));
     unmeant = Copies.of(lacking.keySet());
   }
 
-  /** The zones that have left the list, or were replaced there, without a note. */
+  /** The zones that have left the list, or were or may be replaced there, without a note. */
   Set<Name> unmeant() {
     return unmeant;
   }

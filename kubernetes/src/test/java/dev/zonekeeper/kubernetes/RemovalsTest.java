@@ -6,6 +6,7 @@ import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 
@@ -93,8 +94,19 @@ class RemovalsTest {
     assertThat(removals.unmeant()).isEmpty();
   }
 
+  @Test
+  void one_that_the_values_have_had_is_not_replaced_when_they_lose_it_and_can_be_removed() {
+    removals.see(FIRST, List.of(), Set.of(ZONE));
+
+    see(FIRST, "");
+    assertThat(removals.unmeant()).containsExactly(ZONE);
+
+    see(Additions.NONE, Removals.after("", FIRST, Additions.NONE));
+    assertThat(removals.unmeant()).isEmpty();
+  }
+
   private void see(Additions list, String notes) {
-    removals.see(list, notes.lines().toList());
+    removals.see(list, notes.lines().toList(), Set.of());
   }
 
   private static Additions withId(Optional<String> id) {

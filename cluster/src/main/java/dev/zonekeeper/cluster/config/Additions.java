@@ -144,14 +144,15 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
   }
 
   /**
-   * What the cluster shall be: the cluster file and this together.
+   * What the cluster shall be: the cluster file and this together. A zone that has to be made while
+   * it is in both gets the id that it has here, or it would not go on without the file.
    *
    * @throws ConfigException together they are more than a cluster can have
    */
   public ClusterOutline to(ClusterOutline file) throws ConfigException {
     Map<Name, ClusterFile.Zone> allZones = new LinkedHashMap<>();
     file.zones().forEach(zone -> allZones.put(zone.name(), zone));
-    zones.forEach(zone -> allZones.putIfAbsent(zone.name(), zone));
+    zones.forEach(zone -> allZones.merge(zone.name(), zone, (own, _) -> own.madeAs(zone.id())));
     Map<Name, ClusterFile.Key> allKeys = new LinkedHashMap<>();
     file.keys().forEach(key -> allKeys.put(key.name(), key));
     for (Key key : keys) {
@@ -186,6 +187,7 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
    */
   public Additions become(ClusterOutline file, ClusterFile wanted) throws ConfigException {
     List<ClusterFile.Zone> nextZones = new ArrayList<>(wanted.zones());
+    nextZones.replaceAll(zone -> zone.madeAs(Optional.empty()));
     for (ClusterFile.Zone zone : file.zones()) {
       if (!nextZones.remove(zone)) {
         throw ofTheChart("zone", zone.name());

@@ -125,13 +125,16 @@ public record ClusterFile(
    * @param notifyTargets foreign secondaries that are told of every commit
    * @param owner a DNS label in lower case; zones with the same one count together when memory or
    *     disk get short
+   * @param idIfMade where whichever zone will do and there is none: the id of the one that is made,
+   *     by which it is asked for later. No file says it: see {@link Additions#to}
    */
   public record Zone(
       Optional<String> id,
       Name name,
       Optional<Path> seed,
       List<InetSocketAddress> notifyTargets,
-      Optional<String> owner) {
+      Optional<String> owner,
+      Optional<String> idIfMade) {
     /** So many of its targets are notified, the first ones: each takes a socket and a thread. */
     public static final int MOST_NOTIFIED = 100;
 
@@ -145,6 +148,16 @@ public record ClusterFile(
       }
       owner.ifPresent(ClusterFile::checkedName);
       notifyTargets = List.copyOf(notifyTargets);
+    }
+
+    /** As a file says it. */
+    public Zone(
+        Optional<String> id,
+        Name name,
+        Optional<Path> seed,
+        List<InetSocketAddress> notifyTargets,
+        Optional<String> owner) {
+      this(id, name, seed, notifyTargets, owner, Optional.empty());
     }
 
     /** Without an owner. */
@@ -163,7 +176,12 @@ public record ClusterFile(
 
     /** This with another owner, or none. */
     public Zone ownedBy(Optional<String> other) {
-      return new Zone(id, name, seed, notifyTargets, other);
+      return new Zone(id, name, seed, notifyTargets, other, idIfMade);
+    }
+
+    /** This with another {@link #idIfMade}, or none. */
+    Zone madeAs(Optional<String> other) {
+      return new Zone(id, name, seed, notifyTargets, owner, other);
     }
   }
 

@@ -175,7 +175,9 @@ class AdditionsTest {
             """);
 
     ClusterOutline both = additions().to(later);
-    assertThat(both.zones()).isEqualTo(later.zones());
+    assertThat(both.zones())
+        .containsExactly(
+            later.zones().getFirst(), later.zones().getLast().madeAs(Optional.of("a1")));
     assertThat(both.keys())
         .hasSize(1)
         .first()
