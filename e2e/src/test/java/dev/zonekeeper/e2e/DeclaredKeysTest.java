@@ -560,6 +560,20 @@ class DeclaredKeysTest {
   }
 
   @Test
+  void a_key_under_another_name_takes_the_secret_when_the_one_before_has_gone() {
+    String spec = "grants: [{zoneRef: example}], secretName: handed";
+    key("handed", spec);
+    operator.apply(manifest("UpdateKey", "handed-new", spec));
+    operator.awaitReason("UpdateKey", "handed-new", "SecretTaken");
+
+    operator.delete("UpdateKey", "handed");
+    operator.awaitGone("UpdateKey", "handed");
+    operator.deleteIn(operator.namespace(), "v1", "Secret", "handed"); // as its collector would
+
+    operator.awaitReason("UpdateKey", "handed-new", "Known");
+  }
+
+  @Test
   void a_secret_of_somebody_else_stays_as_it_is() {
     operator.apply(
         manifest(

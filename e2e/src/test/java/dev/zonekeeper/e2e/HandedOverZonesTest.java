@@ -106,6 +106,26 @@ class HandedOverZonesTest {
     zone.checkIsWhole("early-new");
   }
 
+  @Test
+  void while_the_configmaps_of_the_cluster_are_away() {
+    Written zone = new Written("away", "away.test", "handing");
+    operator.applyIn(TENANT, zone("away-new", "away.test", "handing"));
+    operator.awaitReasonIn(TENANT, "DNSZone", "away-new", "DuplicateZone");
+    zone.keyFor("away-new");
+
+    operator.deleteIn(PLATFORM, "v1", "ConfigMap", "demo-added");
+    operator.deleteIn(PLATFORM, "v1", "ConfigMap", "demo");
+    operator.deleteIn(TENANT, "DNSZone", "away");
+    await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", "away").has("metadata"));
+    operator.stop(); // or it makes them again within a minute
+    operator.start();
+    await()
+        .atMost(SOON)
+        .until(() -> operator.getIn(PLATFORM, "v1", "ConfigMap", "demo-added").has("data"));
+
+    zone.checkIsWhole("away-new");
+  }
+
   /** As when a backup is tried in another namespace; after a rename both have the same id. */
   @Test
   void but_copies_of_its_resources_neither_get_it_nor_take_it_or_its_key_away() {

@@ -309,6 +309,10 @@ final class Clusters {
             "ClusterNotFound",
             "cluster %s is gone, and with it the key for %s".formatted(place.name, server));
       }
+      if (placeWas(zone).isPresent()
+          && resources.find(Bind9Cluster.class, place.namespace, place.name).isPresent()) {
+        boolean _ = heirs.isLeftToAnother(zone, place, true); // members still serve it
+      }
       return Optional.empty();
     }
     try {

@@ -490,7 +490,10 @@ final class UpdateKeyReconciler implements Reconciler<UpdateKey>, Cleaner<Update
         client.secrets().inNamespace(key.getMetadata().getNamespace()).withName(name).get();
     if (there != null && !isOf(key, there) && !isOrphanOf(key, there)) {
       throw new NotReady(
-          "SecretTaken", "secretName: there is a Secret %s that is not this key's".formatted(name));
+          "SecretTaken",
+          "secretName: there is a Secret %s that is not this key's".formatted(name),
+          // It may be that of this key under its last name, which is about to be deleted.
+          there.getMetadata().getLabels().containsKey(OF_KEY) ? SOON : NotReady.LONG);
     }
   }
 
