@@ -423,7 +423,10 @@ final class Clusters {
         .or(() -> Optional.ofNullable(forUpdates(place)))
         .map(cluster -> cluster.getMetadata().getUid())
         .filter(uid -> !uid.equals(Objects.requireNonNullElse(wishesOf.put(place, uid), uid)))
-        .ifPresent(_ -> wishes.remove(place));
+        .ifPresent(_ -> {
+          wishes.remove(place);
+          ringAllAt(place); // it has none of their keys
+        });
     if (!wishes.containsKey(place) && configMap(place, "-added").isEmpty()) {
       throw new NotReady("ClusterNotFound", "there is no " + place, SOON);
     }

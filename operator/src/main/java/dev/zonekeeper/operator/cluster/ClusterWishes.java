@@ -116,9 +116,20 @@ public final class ClusterWishes {
 
   private Additions remembered() {
     Additions last = known;
-    return last != null
-        ? last
-        : new Additions(declared.get().stream().map(this::made).toList(), List.of());
+    if (last != null) {
+      return last;
+    }
+    List<Name> ofFile = zonesOfFile.get();
+    return new Additions(
+        declared.get().stream()
+            .map(one -> ofFile.contains(one.zone) ? whichever(one) : made(one))
+            .toList(),
+        List.of());
+  }
+
+  /** Of one that the values have no id is said: it goes on when they have it no more. */
+  private ClusterFile.Zone whichever(Wanted wanted) {
+    return new ClusterFile.Zone(wanted.zone, Optional.of(objects.emptyZone()), wanted.told);
   }
 
   private ClusterFile.Zone made(Wanted wanted) {
@@ -355,11 +366,7 @@ public final class ClusterWishes {
       List<ClusterFile.Zone> zones = new ArrayList<>(now.zones());
       Optional<ClusterFile.Zone> there = zones.stream().filter(named(zone)).findFirst();
       if (there.isEmpty()) {
-        // Of one that the values have no id is said: it goes on when they have it no more.
-        zones.add(
-            isOwn
-                ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), wanted.told)
-                : made(wanted));
+        zones.add(isOwn ? whichever(wanted) : made(wanted));
       } else if (there.get().id().equals(Optional.of(wanted.id))) {
         zones.set(zones.indexOf(there.get()), made(wanted));
       }
@@ -380,7 +387,7 @@ public final class ClusterWishes {
             now.zones().stream()
                 .map(one ->
                     one.name().equals(zone) && one.id().equals(Optional.of(wanted.id))
-                        ? new ClusterFile.Zone(zone, Optional.of(objects.emptyZone()), wanted.told)
+                        ? whichever(wanted)
                         : one)
                 .toList(),
             now.keys()));
