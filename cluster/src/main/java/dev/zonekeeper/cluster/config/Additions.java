@@ -12,8 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 
@@ -163,15 +166,21 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
             key.name,
             new ClusterFile.Key(key.name, secret.get(), key.grants, key.transfer)
                 .within(allZones.keySet()),
-            Additions::together);
+            (own, added) -> together(own, added, key.file.isPresent()));
       }
     }
     return file.with(List.copyOf(allZones.values()), List.copyOf(allKeys.values()));
   }
 
-  private static ClusterFile.Key together(ClusterFile.Key key, ClusterFile.Key added) {
-    if (key.transfersAll()) {
-      return key; // with a zone to change it would transfer that one alone
+  /**
+   * No key can change one zone and transfer all. It goes on with what it did first.
+   *
+   * @param wasAdded whether the key itself was added, and not only rights of it
+   */
+  private static ClusterFile.Key together(
+      ClusterFile.Key key, ClusterFile.Key added, boolean wasAdded) {
+    if (key.transfersAll() && !wasAdded) {
+      return key;
     }
     return new ClusterFile.Key(
         key.name(),
@@ -196,32 +205,53 @@ public record Additions(List<ClusterFile.Zone> zones, List<Key> keys) {
     }
     Map<Name, ClusterFile.Key> left = new LinkedHashMap<>();
     wanted.keys().forEach(key -> left.put(key.name(), key));
+    Function<Name, Key> added = byName();
     List<Key> nextKeys = new ArrayList<>();
     for (ClusterFile.Key key : file.keys()) {
       ClusterFile.Key next = left.remove(key.name());
       if (next == null || !next.grants().containsAll(key.grants())) {
         throw ofTheChart("key", key.name());
       }
-      Key before = added(key.name());
+      Key before = added.apply(key.name());
       List<ClusterFile.Grant> more =
           next.grants().stream()
               .filter(grant -> before.grants.contains(grant) || !key.grants().contains(grant))
               .toList();
-      if (before.file.isPresent() || !more.isEmpty()) {
-        nextKeys.add(new Key(key.name(), before.file, more, before.transfer));
-      }
+      boolean isLost = more.isEmpty() && !before.grants.isEmpty(); // or it could transfer all
+      nextKeys.add(new Key(key.name(), before.file, more, before.transfer && !isLost));
     }
     for (ClusterFile.Key key : left.values()) {
       nextKeys.add(new Key(key.name(), Optional.of(key.file()), key.grants(), key.transfer()));
     }
+    Set<Name> named =
+        Stream.of(zones, wanted.zones())
+            .flatMap(List::stream)
+            .map(ClusterFile.Zone::name)
+            .collect(Collectors.toSet());
+    nextKeys.replaceAll(key -> withRightsOutside(named, key, added.apply(key.name)));
+    nextKeys.removeIf(key -> key.file.isEmpty() && key.grants.isEmpty());
     return new Additions(nextZones, nextKeys);
   }
 
-  private Key added(Name key) {
-    return keys.stream()
-        .filter(one -> one.name.equals(key))
-        .findFirst()
-        .orElse(new Key(key, Optional.empty(), List.of(), false));
+  /** Rights in zones that nobody names now stay: the cluster file may be one of a rollback. */
+  private static Key withRightsOutside(Set<Name> named, Key key, Key before) {
+    List<ClusterFile.Grant> idle =
+        before.grants.stream().filter(grant -> !named.contains(grant.zone())).toList();
+    if (idle.isEmpty() || !before.file.equals(key.file)) {
+      return key;
+    }
+    return new Key(
+        key.name,
+        key.file,
+        Stream.concat(key.grants.stream(), idle.stream()).toList(),
+        before.transfer);
+  }
+
+  /** What was added of each key; of most of the cluster file's, nothing. */
+  private Function<Name, Key> byName() {
+    Map<Name, Key> all = new HashMap<>();
+    keys.forEach(key -> all.putIfAbsent(key.name, key));
+    return name -> all.getOrDefault(name, new Key(name, Optional.empty(), List.of(), false));
   }
 
   private static ConfigException ofTheChart(String what, Name name) {

@@ -194,6 +194,37 @@ class AdditionsTest {
   }
 
   @Test
+  void anAddedKeyGoesOnChangingItsZonesWhenTheChartLetsItTransferAll() throws Exception {
+    ClusterOutline later =
+        chart("", "{\"name\": \"certbot\", \"file\": \"/k/certbot.key\", \"transfer\": true}");
+
+    assertThat(rights(additions().to(later))).isEqualTo("certbot*[example.org]");
+  }
+
+  @Test
+  void oneThatLosesItsLastZoneWhileTheChartHasItMayNotTransferAllAfterThat() throws Exception {
+    ClusterOutline later = chart("", "{\"name\": \"certbot\", \"file\": \"/k/certbot.key\"}");
+
+    Additions withoutZones =
+        additions().become(later, at(later.with(List.of(zone("example.com", "b2")), later.keys())));
+
+    assertThat(rights(withoutZones.to(chart("", "")))).isEqualTo("certbot[]");
+  }
+
+  @Test
+  void rightsInAZoneThatARollbackHasTakenOutOutliveACommandButNotOneThatAddsAZoneOfThatName()
+      throws Exception {
+    ClusterOutline rolledBack = chart("", "");
+    ClusterFile now = at(additions().to(rolledBack));
+    var anew = List.of(zone("example.org", "a1"), zone("example.com", "b2"));
+
+    assertThat(rights(additions().become(rolledBack, now).to(chart)))
+        .endsWith("certbot*[example.org, example.com]");
+    assertThat(rights(additions().become(rolledBack, now.withZones(anew)).to(chart)))
+        .endsWith("certbot*[example.org]");
+  }
+
+  @Test
   void aKeyThatLosesItsLastZoneWithTheChartMayNotTransferAllOfThem() throws Exception {
     Additions key =
         new Additions(
