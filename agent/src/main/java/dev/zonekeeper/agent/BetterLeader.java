@@ -21,7 +21,8 @@ import org.xbill.DNS.Name;
  * the lead does not go round among members that all lack something; again only if that one has
  * begun anew, for it may have died when it was to take over.
  *
- * <p>One that lacks most of the clients' keys hands the lead to a member that has more of them.
+ * <p>One that {@linkplain MemberParts#lacksKeys lacks keys} hands the lead to a member that has
+ * more of them.
  */
 final class BetterLeader {
   private static final Logger LOG = LoggerFactory.getLogger(BetterLeader.class);
@@ -66,13 +67,12 @@ final class BetterLeader {
   }
 
   private void handOverForKeys(MemberId other) throws IOException, InterruptedException {
-    ClientKeys.Count own = parts.clientKeys().count();
-    if (!own.lacksMost()) {
+    if (!parts.lacksKeys()) {
       return;
     }
     boolean isBetter =
         member.others().answers(Set.of(other.name())).orElse(List.of()).stream()
-            .anyMatch(facts -> facts.is("ready") && own.isWorseThan(facts));
+            .anyMatch(facts -> facts.is("ready") && parts.lacksKeysOf(facts));
     if (isBetter && store.handOver(parts.name(), other)) {
       LOG.warn("{} is to lead: it has keys of clients that this member lacks", other);
     }

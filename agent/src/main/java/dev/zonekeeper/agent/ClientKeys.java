@@ -1,7 +1,6 @@
 package dev.zonekeeper.agent;
 
 import dev.zonekeeper.agent.named.NamedConf;
-import dev.zonekeeper.agent.peer.Facts;
 import dev.zonekeeper.cluster.catalog.Catalog;
 import dev.zonekeeper.cluster.catalog.Grant;
 import dev.zonekeeper.cluster.catalog.ZoneSpec;
@@ -38,19 +37,6 @@ final class ClientKeys {
 
   static final Name OF_THE_AGENT = Name.fromConstantString(NamedConf.AGENT_KEY + ".");
 
-  /** How many keys the cluster file names, and how many this member has. */
-  record Count(int named, int held) {
-    /** As one does that has begun with an empty disk while their Secret was gone. */
-    boolean lacksMost() {
-      return named > 2 * held;
-    }
-
-    /** Whether clients are better off at the member that says this of itself. */
-    boolean isWorseThan(Facts other) {
-      return lacksMost() && other.number(HELD) > held;
-    }
-  }
-
   /** Among a member's facts: how many it has. */
   static final String HELD = "client-keys";
 
@@ -67,7 +53,8 @@ final class ClientKeys {
   private Map<Name, String> complaints = Map.of();
   private Set<Name> withIdleRules = Set.of();
   private volatile KeyRing ring = KeyRing.of(List.of());
-  private volatile Count count = new Count(0, 0);
+  private volatile int held;
+  private volatile boolean areMostMissing;
 
   /**
    * Reads nothing yet.
@@ -107,9 +94,14 @@ final class ClientKeys {
     return ring;
   }
 
-  /** As they were read last. */
-  Count count() {
-    return count;
+  /** How many there were when they were read last. */
+  int held() {
+    return held;
+  }
+
+  /** Whether those were fewer than half of what the cluster file names. */
+  boolean areMostMissing() {
+    return areMostMissing;
   }
 
   private synchronized void lookAside() {
@@ -184,7 +176,8 @@ final class ClientKeys {
     keys = next;
     complaints = wrong;
     ring = KeyRing.of(next.values());
-    count = new Count(now.keys().size(), next.size());
+    held = next.size();
+    areMostMissing = now.keys().size() > 2 * next.size();
     tellOfIdleRules(now);
   }
 

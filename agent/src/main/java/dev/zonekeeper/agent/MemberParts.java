@@ -9,6 +9,7 @@ import dev.zonekeeper.agent.named.NamedFailure;
 import dev.zonekeeper.agent.named.NamedSettings;
 import dev.zonekeeper.agent.named.NamedTools;
 import dev.zonekeeper.agent.named.ZoneFiles;
+import dev.zonekeeper.agent.peer.Facts;
 import dev.zonekeeper.agent.peer.Peers;
 import dev.zonekeeper.agent.peer.Whereabouts;
 import dev.zonekeeper.cluster.catalog.Catalog;
@@ -208,6 +209,16 @@ final class MemberParts implements AutoCloseable {
   /** What named is to serve by a catalog and a cluster file, with the keys of the moment. */
   ZonePlan plan(Catalog catalog, ClusterFile file) {
     return ZonePlan.of(catalog, file, clusterKeys(), clientKeys.all());
+  }
+
+  /** As a member does that has begun with an empty disk while a Secret of keys was gone. */
+  boolean lacksKeys() {
+    return clientKeys.areMostMissing() || cluster().lacksAddedKeys();
+  }
+
+  /** Whether it does, and the member that says this of itself has more of them. */
+  boolean lacksKeysOf(Facts other) {
+    return lacksKeys() && other.number(ClientKeys.HELD) > clientKeys.held();
   }
 
   ClientKeys clientKeys() {

@@ -608,7 +608,7 @@ final class PrimaryMember
                 leadsWell,
                 hears)
             .with(Stocktaking.INVENTORY, Long.toString(stocktaking.number()))
-            .with(ClientKeys.HELD, Integer.toString(parts.clientKeys().count().held()));
+            .with(ClientKeys.HELD, Integer.toString(parts.clientKeys().held()));
     if (dataCheck.findsDamage()) {
       facts = facts.with(DataCheck.DAMAGED, "yes");
     }

@@ -560,11 +560,10 @@ final class PrimaryProcess implements MemberProcess, PeerServer.Services {
   }
 
   private Optional<String> lackOfKeys() {
-    ClientKeys.Count own = parts.clientKeys().count();
-    return own.isWorseThan(ofLeader)
+    return parts.lacksKeysOf(ofLeader)
         ? Optional.of(
-            "it has %d of the clients' %d keys, and the leader has more"
-                .formatted(own.held(), own.named()))
+            "it has %d of the clients' keys, and the leader has more"
+                .formatted(parts.clientKeys().held()))
         : Optional.empty();
   }
 

@@ -11,6 +11,7 @@ import dev.zonekeeper.cluster.config.ConfigWatch;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.kubernetes.ClusterObjects.Held;
 import dev.zonekeeper.kubernetes.ClusterObjects.Told;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ final class ClusterVolumes {
   private Optional<String> complaint = Optional.empty();
   private long heardAt;
   private String mountedThen;
+  private volatile boolean lacksAddedKeys;
 
   /**
    * Reads the mounted volumes.
@@ -125,6 +127,7 @@ final class ClusterVolumes {
     }
     deleteUnused();
     this.file = watch(followed(layout), removals);
+    this.lacksAddedKeys = lacksAddedKeys(followed(layout));
   }
 
   /**
@@ -134,9 +137,21 @@ final class ClusterVolumes {
   private boolean lackAdditions() throws IOException {
     Path now = inForce(layout);
     return (Files.exists(additions(now)) && !Files.exists(additions(layout.volumes())))
-        || (!files(addedKeys(now)).isEmpty()
-            && files(addedKeys(layout.volumes())).isEmpty()
-            && !namedKeys(layout.volumes()).isEmpty());
+        || (hasAddedKeys(now) && lacksAddedKeys(layout.volumes()));
+  }
+
+  static boolean hasAddedKeys(Path folder) {
+    File[] keys = addedKeys(folder).toFile().listFiles(File::isFile);
+    return keys != null && keys.length > 0;
+  }
+
+  /** Whether the list in force names keys, and none of their files is there. */
+  boolean lacksAddedKeys() {
+    return lacksAddedKeys;
+  }
+
+  private static boolean lacksAddedKeys(Path folder) throws IOException {
+    return !hasAddedKeys(folder) && !namedKeys(folder).isEmpty();
   }
 
   /** The files of the added keys that the list names; none where it cannot be used. */
@@ -224,7 +239,15 @@ final class ClusterVolumes {
       told = Optional.empty();
       goBackToTheVolumes();
     }
-    return file.look();
+    if (!file.look()) {
+      return false;
+    }
+    try {
+      lacksAddedKeys = lacksAddedKeys(followed(layout));
+    } catch (IOException e) {
+      LOG.warn("the list of added keys cannot be read again: {}", e.toString());
+    }
+    return true;
   }
 
   /** Before the first command, and when it was deleted and made again, it has no such file. */

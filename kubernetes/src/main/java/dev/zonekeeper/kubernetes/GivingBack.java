@@ -56,11 +56,12 @@ final class GivingBack {
     }
   }
 
-  /** It was emptied while no member ran. The list of one that does not lead may be very old. */
+  /** One was emptied while no member ran. The files of one that does not lead may be very old. */
   private boolean isLeftToTheLeader(Told now) {
+    Path own = inForce.get();
     return leads
-        && now.configMap().files().isEmpty()
-        && Files.exists(ClusterVolumes.additions(inForce.get()));
+        && ((now.configMap().files().isEmpty() && Files.exists(ClusterVolumes.additions(own)))
+            || (now.keys().files().isEmpty() && ClusterVolumes.hasAddedKeys(own)));
   }
 
   private static boolean isEmptied(Held before, Held now) {

@@ -76,6 +76,11 @@ final class KubernetesCluster implements ClusterSource {
   }
 
   @Override
+  public boolean lacksAddedKeys() {
+    return volumes.lacksAddedKeys();
+  }
+
+  @Override
   public Optional<Path> earlierAddresses() {
     return Optional.empty(); // they are those of the pods
   }

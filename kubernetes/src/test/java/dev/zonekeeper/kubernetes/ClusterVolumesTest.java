@@ -338,6 +338,16 @@ class ClusterVolumesTest {
   }
 
   @Test
+  void whoHasNoneOfTheAddedKeysKnowsThat() throws Exception {
+    ClusterVolumes volumes = volumes();
+    assertThat(volumes.lacksAddedKeys()).isFalse();
+
+    volumes.look(told(3), added(ZONE_AND_KEY, Map.of()));
+
+    assertThat(volumes.lacksAddedKeys()).isTrue();
+  }
+
+  @Test
   void aMemberThatStartsWithoutTheApiServerHasWhatWasAddedAndMounted() throws Exception {
     swap(layout.volumes().resolve("added"), "additions.json", ZONE_AND_KEY);
     ClusterVolumes volumes = volumes();

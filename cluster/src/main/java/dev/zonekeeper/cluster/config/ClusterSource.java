@@ -22,6 +22,11 @@ public interface ClusterSource {
     return Set.of();
   }
 
+  /** Whether keys were added by command or by resources, and {@link #current} has none of them. */
+  default boolean lacksAddedKeys() {
+    return false;
+  }
+
   /**
    * Where people write the addresses, a file in which members note those that it has named before.
    * Empty where the addresses are sure.
