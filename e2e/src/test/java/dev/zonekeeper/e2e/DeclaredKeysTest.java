@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.zonekeeper.cluster.config.Additions;
 import dev.zonekeeper.cluster.config.ClusterFile;
 import dev.zonekeeper.dns.TsigKey;
 import dev.zonekeeper.e2e.UpdateClient.Step;
+import dev.zonekeeper.kubernetes.AddedObjects;
 import dev.zonekeeper.kubernetes.Api;
 import dev.zonekeeper.kubernetes.ApiServer;
 import dev.zonekeeper.kubernetes.WithApiServer;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -289,34 +292,53 @@ class DeclaredKeysTest {
         });
   }
 
-  @Test
-  void also_if_no_member_ran_then() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"ConfigMap, demo-added", "Secret, demo-added-keys"})
+  void also_if_no_member_ran_then(String kind, String name) throws IOException {
     awaitAdding(key("sleeping", "grants: [{zoneRef: example}]"), "sleeping", DONE);
-    JsonNode before = operator.getIn("keys", "v1", "ConfigMap", "demo-added").path("data");
+    JsonNode before = operator.getIn("keys", "v1", kind, name).path("data");
     member.kill();
     operator.stop();
-    operator.deleteIn("keys", "v1", "ConfigMap", "demo-added");
+    operator.deleteIn("keys", "v1", kind, name);
     operator.apply(
         """
         apiVersion: v1
-        kind: ConfigMap
-        metadata: {name: demo-added, labels: {zonekeeper.dev/cluster: demo}}
-        """);
+        kind: %s
+        metadata: {name: %s, labels: {zonekeeper.dev/cluster: demo}}
+        """
+            .formatted(kind, name));
 
     try {
       member.start();
 
       await()
           .atMost(SOON)
-          .untilAsserted(() ->
-              assertThat(
-                      operator
-                          .getIn("keys", "v1", "ConfigMap", "demo-added")
-                          .path("data")
-                          .toString())
-                  .isEqualTo(before.toString()));
+          .until(() -> operator.getIn("keys", "v1", kind, name).path("data").equals(before));
     } finally {
       operator.start();
+    }
+  }
+
+  @Test
+  void a_command_s_key_keeps_a_zone_of_the_values_whose_resource_goes() throws Exception {
+    operator.apply(
+        "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: valued-added}}",
+        "---\n{apiVersion: v1, kind: Secret, metadata: {name: valued-added-keys}}");
+    Name zone = ClusterFile.domain("valued.example");
+    String id = "0".repeat(32);
+    var right = List.of(new ClusterFile.Grant(zone, "zonesub ANY"));
+    try (Api direct = Api.of(operator.client().getConfiguration(), SOON)) {
+      var objects = new AddedObjects(direct, "keys", "valued", () -> Additions.NONE);
+      var key = new Additions.Key(ClusterFile.domain("by-hand"), Optional.empty(), right, false);
+      var added = new ClusterFile.Zone(Optional.of(id), zone, Optional.empty(), List.of());
+      objects.edit(_ -> new Additions(List.of(added), List.of(key)));
+      var wishes =
+          new ClusterWishes(direct, "keys", "valued", () -> List.of(zone), List::of, () -> {});
+      wishes.clientKey(TsigKey.generate("declared.keys", new SecureRandom()), right, false);
+
+      wishes.withoutZones(Map.of(zone, id));
+
+      assertThat(wishes.keys()).extracting(Additions.Key::grants).containsExactly(right, List.of());
     }
   }
 

@@ -107,6 +107,42 @@ class HandedOverZonesTest {
   }
 
   @Test
+  void to_one_whose_provider_misspells_the_cluster_at_first() {
+    Written zone = new Written("typo", "typo.test", "handing");
+    String wrong = "namespace: %s, clusterRef: dmeo, tenants: [%s]".formatted(PLATFORM, ALL);
+    operator.applyIn(null, manifest("ClusterBind9Provider", "handing-typo", wrong));
+    operator.awaitReasonIn(null, "ClusterBind9Provider", "handing-typo", "ClusterNotFound");
+    operator.applyIn(TENANT, zone("typo-new", "typo.test", "handing-typo"));
+    operator.awaitReasonIn(TENANT, "DNSZone", "typo-new", "ClusterNotFound");
+    operator.deleteIn(TENANT, "DNSZone", "typo");
+    await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", "typo").has("metadata"));
+
+    provider("handing-typo", ALL);
+    zone.keyFor("typo-new");
+
+    zone.checkIsWhole("typo-new");
+  }
+
+  @Test
+  void to_one_whose_manifest_still_asks_to_begin_anew_after_an_earlier_zone() {
+    Written zone = new Written("anew", "anew.test", "handing");
+    String next =
+        zone("anew-new", "anew.test", "handing")
+            .replace(
+                "{name: anew-new}",
+                "{name: anew-new, annotations: {zonekeeper.dev/zone-id: new-0123abcd}}");
+    operator.applyIn(TENANT, next);
+    operator.awaitReasonIn(TENANT, "DNSZone", "anew-new", "DuplicateZone");
+    zone.keyFor("anew-new");
+
+    operator.deleteIn(TENANT, "DNSZone", "anew");
+    await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", "anew").has("metadata"));
+    operator.applyIn(TENANT, next); // as GitOps does
+
+    zone.checkIsWhole("anew-new");
+  }
+
+  @Test
   void while_the_configmaps_of_the_cluster_are_away() {
     Written zone = new Written("away", "away.test", "handing");
     operator.applyIn(TENANT, zone("away-new", "away.test", "handing"));

@@ -83,12 +83,12 @@ final class Heirs {
     return Tenancy.namesakes(zone, resources)
         .filter(other -> !other.isMarkedForDeletion() && Clusters.placeWas(other).isEmpty())
         .filter(other -> Tenancy.means(other, zone, place, resources) || namesNoCluster(other))
-        .filter(other -> ZoneIds.annotation(other).stream().allMatch(ZoneIds.of(zone)::equals))
+        .filter(other -> !ZoneIds.wantsAnotherThan(ZoneIds.of(zone), other))
         .filter(other ->
             other.getSpec().importFrom() == null
                 || other.getSpec().importFrom().equals(zone.getSpec().importFrom()))
         .min(
-            Comparator.comparing((DnsZone other) -> ZoneIds.annotation(other).isEmpty())
+            Comparator.comparing((DnsZone other) -> !ZoneIds.goesOn(other))
                 .thenComparing(other -> other.getMetadata().getCreationTimestamp())
                 .thenComparing(other -> other.getMetadata().getUid()));
   }
@@ -96,10 +96,17 @@ final class Heirs {
   /** As by a misspelt name, or before its provider has come: it may mean any. */
   private boolean namesNoCluster(DnsZone zone) {
     DnsZoneSpec spec = zone.getSpec();
-    if (spec.clusterProviderRef() != null) {
-      return resources.find(ClusterBind9Provider.class, null, spec.clusterProviderRef()).isEmpty();
+    if (spec.clusterProviderRef() == null) {
+      return isNone(new Place(zone.getMetadata().getNamespace(), spec.clusterRef()));
     }
-    Place place = new Place(zone.getMetadata().getNamespace(), spec.clusterRef());
+    return resources
+        .find(ClusterBind9Provider.class, null, spec.clusterProviderRef())
+        .map(provider -> new Place(provider.getSpec().namespace(), provider.getSpec().clusterRef()))
+        .map(this::isNone)
+        .orElse(true);
+  }
+
+  private boolean isNone(Place place) {
     return resources.find(Bind9Cluster.class, place.namespace(), place.name()).isEmpty()
         && !isThere.test(place);
   }

@@ -24,6 +24,7 @@ final class ZoneIds {
   /** That of another resource's zone which it goes on with, also when the annotation is gone. */
   static Optional<String> inherited(DnsZone zone) {
     return annotation(zone)
+        .filter(ClusterWishes::isOfResource)
         .or(() -> Optional.ofNullable(zone.getStatus()).map(DnsZoneStatus::zoneId))
         .filter(ClusterWishes::isOfResource);
   }
@@ -31,6 +32,16 @@ final class ZoneIds {
   /** Whether it names another resource's zone as its own. */
   static boolean goesOn(DnsZone zone) {
     return annotation(zone).filter(ClusterWishes::isOfResource).isPresent();
+  }
+
+  /**
+   * Whether it names another zone than that as its own, or asks to begin anew in that one's place.
+   * To have asked so of an earlier one says nothing: it stays in the manifest.
+   */
+  static boolean wantsAnotherThan(String id, DnsZone zone) {
+    return annotation(zone)
+        .filter(said -> goesOn(zone) ? !said.equals(id) : said.equals(insteadOf(id)))
+        .isPresent();
   }
 
   static Optional<String> annotation(DnsZone zone) {

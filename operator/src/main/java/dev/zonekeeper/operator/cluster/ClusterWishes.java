@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -395,20 +396,25 @@ public final class ClusterWishes {
 
   /**
    * Takes the wishes for zones back, and all rights to them: the next who has a zone of such a name
-   * is somebody else.
+   * is somebody else. One that the values have stays, and so do rights that no resource has given.
    *
    * @param ids of the resources that have made them; a zone with another one stays
    */
   public void withoutZones(Map<Name, String> ids) throws IOException, ConfigException {
+    List<Name> ofFile = zonesOfFile.get();
     request(now -> {
       Set<Name> gone =
           now.zones().stream()
               .filter(one -> one.id().filter(id -> id.equals(ids.get(one.name()))).isPresent())
               .map(ClusterFile.Zone::name)
               .collect(Collectors.toSet());
+      Set<Name> goneForAll = new HashSet<>(gone);
+      ofFile.forEach(goneForAll::remove);
       return new Additions(
           now.zones().stream().filter(one -> !gone.contains(one.name())).toList(),
-          now.keys().stream().map(key -> without(key, gone)).toList());
+          now.keys().stream()
+              .map(key -> without(key, isMadeHere(key) ? gone : goneForAll))
+              .toList());
     });
   }
 
