@@ -12,8 +12,9 @@
   <properties>
     <!-- They take minutes: ./verify leaves them to its option for Kubernetes. -->
     <excludedGroups>kubernetes,deep</excludedGroups>
-    <!-- So many test classes run at a time, each with a cluster: they wait for it more than they work. -->
-    <test.forks>3</test.forks>
+    <!-- So many test classes run at a time, each with a cluster: they wait for it more than they work.
+         Not more: a cluster that only waits takes up to a quarter of a processor. -->
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.DClass;
@@ -37,6 +38,7 @@ final class AbuseTest {
   @RegisterExtension static final ClusterExtension EXTENSION = ClusterExtension.shared();
 
   @Test
+  @Tag("slow")
   void nobody_who_writes_notices_and_nothing_is_left_of_it() {
     LocalCluster cluster = EXTENSION.cluster();
     ClusterStatus before = cluster.awaitLeader();

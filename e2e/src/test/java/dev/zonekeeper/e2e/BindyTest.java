@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -376,6 +377,7 @@ class BindyTest {
   }
 
   @Test
+  @Tag("slow")
   void a_deletion_that_is_refused_keeps_no_other_from_being_done() {
     String policy =
         """
@@ -457,6 +459,7 @@ class BindyTest {
 
   /** Namespaces are gone through by their names; this one comes before that of the other tests. */
   @Test
+  @Tag("slow")
   void a_namespace_with_much_to_make_does_not_keep_others_waiting() {
     String records =
         IntStream.range(0, 150)
@@ -518,6 +521,7 @@ class BindyTest {
 
   @Test
   @Order(Integer.MAX_VALUE)
+  @Tag("slow")
   void who_takes_the_definitions_away_keeps_the_records() {
     operator.apply(
         MANIFESTS

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -145,6 +146,7 @@ final class ChangingMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void the_lead_goes_to_each_member_in_turn_without_an_error_at_any_client() {
     LocalCluster cluster = EXTENSION.cluster();
     List<ClusterStatus.Member> primaries = cluster.status().primaries();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,7 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  @Tag("slow")
   void a_removal_in_which_all_members_die_is_not_said_to_be_done() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     List<String> members = cluster.awaitWhole().inSync();
@@ -132,6 +134,7 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
 
   /** A named that does not have the zone yet answers with the SOA record of the one above. */
   @Test
+  @Tag("slow")
   void what_a_zone_below_an_alias_acknowledges_is_there_after_a_takeover() throws Exception {
     Path file = zoneFile("* IN CNAME @", 1);
     cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(0);
@@ -198,6 +201,7 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  @Tag("slow")
   void a_zone_whose_name_is_no_host_name_needs_no_file() {
     cluster.zonekeeper("zone add", "_acme-challenge." + zone).expect(0);
     cluster.zonekeeper("zone add", "0/25.2.0.192.in-addr.arpa").expect(0);
@@ -280,6 +284,7 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  @Tag("slow")
   void below_a_wildcard_a_name_server_needs_an_address_of_its_own() throws Exception {
     Path file = zoneFile("* A 192.0.2.1", 1);
     cluster.zonekeeper("zone add", zone, "--file", file.toString()).expect(0);
@@ -302,6 +307,7 @@ final class ChangingZonesTest extends WithAZoneOfItsOwn {
 
   /** With longer ones no member's named could ask for the next change. */
   @Test
+  @Tag("slow")
   void the_names_of_an_soa_record_may_be_as_long_as_members_can_follow() throws Exception {
     String server = ("a".repeat(63) + ".").repeat(3) + "a".repeat(50) + ".";
     int left = 310 - (zone.length() + 2) - (server.length() + 1) - 2;

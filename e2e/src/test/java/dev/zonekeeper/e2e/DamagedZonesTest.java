@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
 
   /** Without a serial of the epoch nobody can confirm it, and who comes has to confirm all. */
   @Test
+  @Tag("slow")
   void a_zone_whose_serial_named_does_not_raise_keeps_no_member_out() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     write("old");
@@ -144,6 +146,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
 
   /** It has confirmed the update from its change log. */
   @Test
+  @Tag("slow")
   void a_zone_that_the_last_standby_cannot_write_keeps_it_not_from_leading() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     write("old");
@@ -178,6 +181,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
 
   /** The copy of a member that was away lacks what was acknowledged meanwhile. */
   @Test
+  @Tag("slow")
   void a_zone_that_no_member_in_sync_can_load_comes_back_in_its_last_state_or_not_at_all()
       throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
@@ -252,6 +256,7 @@ final class DamagedZonesTest extends WithAZoneOfItsOwn {
   /** named loads such a file without a word, and has another zone at the same serial. */
   @ParameterizedTest(name = "found at a start: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void a_member_does_not_lead_with_a_zone_file_that_has_a_wrong_digit(boolean startsAgain)
       throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);

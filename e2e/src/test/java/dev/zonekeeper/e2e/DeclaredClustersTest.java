@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class DeclaredClustersTest {
 
   /** As a prune does it: each by a request of its own, and each is looked at by itself. */
   @Test
+  @Tag("slow")
   void most_zones_that_are_deleted_one_right_after_the_other_keep_their_records_and_names() {
     List<String> names = IntStream.range(0, 15).mapToObj(i -> "pruned" + i).toList();
     names.forEach(name -> operator.apply(zone(name, ""), address(name)));
@@ -164,6 +166,7 @@ class DeclaredClustersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_zone_that_is_left_behind_does_not_go_with_another_while_its_resource_lingers() {
     operator.apply(zone("left", ""), address("left"), zone("passing", ""));
     operator.awaitReason("ARecord", "left", "Published");
@@ -298,6 +301,7 @@ class DeclaredClustersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_large_file_comes_in_whole_also_what_needs_a_record_of_its_end() {
     importFile(
         "large",
@@ -314,6 +318,7 @@ class DeclaredClustersTest {
   }
 
   @Test
+  @Tag("slow")
   void an_import_of_which_too_much_is_refused_ends_and_says_so() {
     importFile(
         "refused",
@@ -435,6 +440,7 @@ class DeclaredClustersTest {
 
   /** As by a {@code helm uninstall} afterwards. Members would take the zone away. */
   @Test
+  @Tag("slow")
   void the_zones_and_keys_of_a_release_are_there_again_after_its_file_was_deleted() {
     operator.apply(
         """

@@ -36,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -294,6 +295,7 @@ class DeclaredKeysTest {
 
   @ParameterizedTest
   @CsvSource({"ConfigMap, demo-added", "Secret, demo-added-keys"})
+  @Tag("slow")
   void also_if_no_member_ran_then(String kind, String name) throws IOException {
     awaitAdding(key("sleeping", "grants: [{zoneRef: example}]"), "sleeping", DONE);
     JsonNode before = operator.getIn("keys", "v1", kind, name).path("data");
@@ -353,6 +355,7 @@ class DeclaredKeysTest {
 
   /** As with a snapshot of etcd. It even says that a zone of this name and id was removed. */
   @Test
+  @Tag("slow")
   void an_older_list_of_what_was_added_empties_no_zone() {
     String zone =
         manifest("DNSZone", "later", "zoneName: later.example, clusterRef: demo")
@@ -388,6 +391,7 @@ class DeclaredKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void a_running_operator_notices_one_also_if_it_names_an_earlier_zone_of_a_name() {
     String zone = manifest("DNSZone", "twice", "zoneName: twice.example, clusterRef: demo");
     operator.apply(zone);

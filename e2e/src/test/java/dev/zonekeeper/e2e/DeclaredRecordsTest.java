@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -724,6 +725,7 @@ class DeclaredRecordsTest {
 
   /** Each address has a name of 72 characters there, and the zone's status names them all. */
   @Test
+  @Tag("slow")
   void a_zone_whose_status_would_be_too_large_says_so_and_goes_on_with_less() {
     String reverse = "8.b.d.0.1.0.0.2.ip6.arpa";
     List<String> many = IntStream.range(0, 170).mapToObj(i -> "many-" + i).toList();

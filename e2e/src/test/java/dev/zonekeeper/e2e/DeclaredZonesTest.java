@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class DeclaredZonesTest {
 
   /** The news of the deletion races with the next one's status, and with our last write. */
   @Test
+  @Tag("slow")
   void a_zone_that_is_deleted_just_when_the_next_asks_for_its_name_does_not_keep_that_out() {
     String spec = "zoneName: eighth.example, clusterRef: elsewhere";
     for (int i = 0; i < Integer.getInteger("rounds", 50); i++) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ final class DisksTest {
 
   /** What a standby has confirmed last is nowhere else on its disk. */
   @Test
+  @Tag("slow")
   void a_standbys_change_log_lost_while_all_are_down() throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
     String leader = cluster.leader();
@@ -128,6 +130,7 @@ final class DisksTest {
   }
 
   @Test
+  @Tag("slow")
   void an_old_copy_of_one_zones_files_put_back_at_the_last_leader() throws IOException {
     putBack((copy, data) -> {
       for (Path file : found(copy.resolve("dyn"), "example.com*")) {
@@ -139,6 +142,7 @@ final class DisksTest {
 
   /** Its epoch is the higher one, and its zone has the same name. */
   @Test
+  @Tag("slow")
   void a_disk_of_an_earlier_cluster_of_the_same_name_stays_out(@TempDir Path folder)
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
@@ -277,6 +281,7 @@ final class DisksTest {
   }
 
   @Test
+  @Tag("slow")
   void a_standbys_disk_full_and_free_again() {
     LocalCluster cluster = EXTENSION.cluster();
     String member = cluster.awaitLeader().standbys().getLast();
@@ -299,6 +304,7 @@ final class DisksTest {
   }
 
   @Test
+  @Tag("slow")
   void a_zone_that_is_made_and_removed_again_and_again_fills_no_disk(@TempDir Path folder)
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();

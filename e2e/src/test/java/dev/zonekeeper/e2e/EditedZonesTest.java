@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
@@ -340,6 +341,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
   /** All that it sees is a file that lacks one zone. */
   @Test
+  @Tag("slow")
   void nor_by_one_that_has_missed_that_file() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     cluster.zonekeeper("zone add", zone).expect(0);
@@ -385,6 +387,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
   /** The last file that it could read asked for that; it has missed the one that did not. */
   @Test
+  @Tag("slow")
   void nobody_removes_a_zone_while_the_file_is_broken() throws Exception {
     try (LocalCluster own =
         LocalCluster.up("--secondaries", "0", "--zone", LocalCluster.ZONE, "--zone", zone)) {
@@ -434,6 +437,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
   /** All members died before one of them had seen the wish; no leader after them had the other. */
   @Test
+  @Tag("slow")
   void a_zone_that_the_file_lost_while_nobody_ran_can_be_removed() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     String before = Files.readString(file);
@@ -481,6 +485,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
   /** The one that comes drops the zone at once, and the leader cannot commit that without it. */
   @Test
+  @Tag("slow")
   void a_member_comes_in_while_the_removal_of_a_zone_waits_for_it() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     String before = Files.readString(file);
@@ -503,6 +508,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
 
   /** The only standby dies while it gets the zone, and to take that back needs a second member. */
   @Test
+  @Tag("slow")
   void and_while_a_zone_is_made_that_nobody_else_has() throws Exception {
     Path file = cluster.dir().resolve("cluster.json");
     String before = Files.readString(file);
@@ -540,6 +546,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
   }
 
   @Test
+  @Tag("slow")
   void a_zone_that_no_member_could_get_is_refused_also_by_a_leader_that_is_alone()
       throws Exception {
     try (LocalCluster alone =
@@ -561,6 +568,7 @@ final class EditedZonesTest extends WithAZoneOfItsOwn {
    * removal was never committed.
    */
   @Test
+  @Tag("slow")
   void nobody_comes_in_without_a_zone_beside_one_that_has_not_heard_of_its_removal()
       throws Exception {
     try (LocalCluster slow = LocalCluster.patient("--secondaries", "0")) {

@@ -137,6 +137,7 @@ final class ElectPageTest {
   }
 
   @Test
+  @Tag("slow")
   void a_person_says_which_one_serves() {
     run("deploy/elect/by-hand/by-hand.yaml");
     try (Answerers client = new Answerers(service("site"))) {
@@ -159,6 +160,7 @@ final class ElectPageTest {
   }
 
   @Test
+  @Tag("slow")
   void bind_runs_where_the_leader_is_and_finds_what_the_last_one_wrote() throws IOException {
     shareAVolume();
     run("deploy/elect/bind/bind.yaml");

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary member that was removed, or made a secondary and keeps no lease any more. */
@@ -64,6 +65,7 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  @Tag("slow")
   void and_when_another_has_gone_on_from_an_older_lease() throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
@@ -98,6 +100,7 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  @Tag("slow")
   void one_that_an_older_file_still_names_keeps_no_other_from_starting_and_can_be_replaced()
       throws IOException {
     try (LocalCluster cluster =
@@ -118,6 +121,7 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  @Tag("slow")
   void new_primaries_begin_no_empty_cluster_beside_it_when_the_lease_is_gone() throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
@@ -148,6 +152,7 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  @Tag("slow")
   void nor_does_a_stale_one_lead_by_a_cluster_file_from_before_it_was_added() throws IOException {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {
@@ -175,6 +180,7 @@ final class FormerPrimaryTest {
   }
 
   @Test
+  @Tag("slow")
   void those_who_had_gone_far_ahead_do_not_undo_a_forced_failover_when_they_come_back()
       throws IOException {
     try (LocalCluster cluster =
@@ -208,6 +214,7 @@ final class FormerPrimaryTest {
 
   /** A primary that has lost its disk is dealt the epoch that it has led on the other way. */
   @Test
+  @Tag("slow")
   void a_secondary_gets_the_zones_anew_that_it_has_from_a_former_primary_of_that_name()
       throws IOException {
     try (LocalCluster cluster =
@@ -261,6 +268,7 @@ final class FormerPrimaryTest {
 
   /** Its command line does not name its folder then. */
   @Test
+  @Tag("slow")
   void one_that_was_started_by_hand_in_its_folder_ends_when_it_is_removed() throws Exception {
     try (LocalCluster cluster =
         LocalCluster.up("--primaries", "2", "--secondaries", "0", "--min-in-sync", "1")) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ final class FullTransferTest {
 
   /** More records than the leader sends in steps, in more changes than named takes in a second. */
   @Test
+  @Tag("slow")
   void a_standby_that_has_missed_very_many_changes_gets_one_instead() throws IOException {
     String zone = "busy.example";
     LocalCluster cluster = EXTENSION.cluster();

@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,7 @@ class HandedOverZonesTest {
   }
 
   @Test
+  @Tag("slow")
   void though_the_provider_names_it_for_another_namespace_by_now() {
     provider("reserving", ALL);
     Written zone = new Written("reserved", "reserved.test", "reserving");

@@ -12,6 +12,7 @@ import dev.zonekeeper.lab.ClusterStatus;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -70,6 +71,7 @@ final class Ipv6Test {
   }
 
   @Test
+  @Tag("slow")
   void members_that_have_ipv6_alone_are_one_cluster_with_others_and_among_themselves() {
     try (LocalCluster cluster = LocalCluster.up("--secondaries", "1")) {
       cluster.down();

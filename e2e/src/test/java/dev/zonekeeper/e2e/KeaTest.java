@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/clients/kea.md: Kea's daemons with the page's files, and the clients that Kea's own load
  * generator plays behind a relay.
  */
+@Tag("slow")
 final class KeaTest {
   private static final String REVERSE = "2.0.192.in-addr.arpa";
   private static final int CLIENTS = 200;

@@ -53,6 +53,7 @@ final class KubernetesCampaignTest {
 
   /** Faults that are over within seconds: a rolling restart would take all of the time. */
   @Test
+  @Tag("slow")
   void faults_for_half_a_minute_lose_nothing_and_leave_nothing() {
     Path report = folder.resolve("report");
 

@@ -81,6 +81,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(5)
+  @Tag("slow")
   void the_leaders_named_is_killed() {
     DEEDS.whileClientsWrite(
         "kill -9 of the leader's named",
@@ -96,6 +97,7 @@ final class KubernetesFaultsTest {
   /** Kubernetes replaces the one that is not ready first, and must not take another one with it. */
   @Test
   @Order(7)
+  @Tag("slow")
   void a_rolling_restart_ends_that_begins_while_a_standby_is_not_ready() {
     DEEDS.withoutAnError(
         "rolling restart of all primaries, one of them not ready",
@@ -130,6 +132,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(10)
+  @Tag("slow")
   void the_leader_runs_out_of_memory_and_the_kernel_ends_its_agent() {
     DEEDS.whileClientsWrite(
         "the leader out of memory",
@@ -157,6 +160,7 @@ final class KubernetesFaultsTest {
    */
   @Test
   @Order(11)
+  @Tag("slow")
   void the_leaders_node_shuts_down_and_starts_again() {
     KubernetesRelease release = EXTENSION.release();
     release.moveTheLeadTo(aloneOnItsNode(release));
@@ -186,6 +190,7 @@ final class KubernetesFaultsTest {
   /** As by a network policy for what goes out: its peers hear it, and it can commit nothing. */
   @Test
   @Order(12)
+  @Tag("slow")
   void the_leader_reaches_no_peer_while_all_reach_it() {
     cutOff("the leader cut off from its peers' ports", List.of("-s"), List.of("--dport"));
   }
@@ -228,6 +233,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(13)
+  @Tag("slow")
   void the_leaders_node_is_drained() {
     KubernetesRelease release = EXTENSION.release();
     release.moveTheLeadTo(aloneOnItsNode(release));
@@ -276,6 +282,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(14)
+  @Tag("slow")
   void the_primary_set_grows_and_shrinks() {
     DEEDS.whileClientsWrite(
         "from 3 primaries to 4, to 1, to 3",
@@ -297,6 +304,7 @@ final class KubernetesFaultsTest {
    */
   @Test
   @Order(16)
+  @Tag("slow")
   void members_whose_account_was_made_anew_make_the_lease_again_and_give_a_new_pod_the_lead() {
     DEEDS.whileClientsWrite(
         "the account made anew, the Lease and a standby's volume deleted",
@@ -327,6 +335,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(18)
+  @Tag("slow")
   void the_leaders_agent_hangs_and_the_kubelet_ends_it() {
     DEEDS.whileClientsWrite(
         "the leader's agent stopped, until its probe fails",
@@ -338,6 +347,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(20)
+  @Tag("slow")
   void an_operator_gives_the_lead_to_a_standby_by_force() {
     DEEDS.whileClientsWrite(
         "the lead given to a standby by force",
@@ -364,6 +374,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(21)
+  @Tag("slow")
   void updates_go_to_the_leader_alone_where_the_chart_says_so() {
     KubernetesRelease release = EXTENSION.release();
     release.awaitWhole();
@@ -380,6 +391,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(22)
+  @Tag("slow")
   void a_standby_without_data_gets_a_zone_of_a_hundred_thousand_records() {
     KubernetesRelease release = EXTENSION.release();
     release.awaitWhole();
@@ -405,6 +417,7 @@ final class KubernetesFaultsTest {
    */
   @Test
   @Order(23)
+  @Tag("slow")
   void a_zone_of_an_upgrade_takes_updates_before_any_kubelet_has_brought_it() {
     KubernetesRelease release = EXTENSION.release();
     Instant upgraded = Instant.now();
@@ -423,6 +436,7 @@ final class KubernetesFaultsTest {
 
   @Test
   @Order(24)
+  @Tag("slow")
   void secondaries_come_and_go_which_no_writer_notices() {
     Writers writers =
         DEEDS.whileClientsWrite(

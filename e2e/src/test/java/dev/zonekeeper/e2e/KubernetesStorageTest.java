@@ -34,6 +34,7 @@ final class KubernetesStorageTest {
 
   @Test
   @Order(1)
+  @Tag("slow")
   void an_upgrade_from_the_version_before_keeps_all_data() throws IOException {
     KubernetesRelease release = EXTENSION.release();
     release.addRecords(100);
@@ -75,6 +76,7 @@ final class KubernetesStorageTest {
    */
   @Test
   @Order(3)
+  @Tag("slow")
   void the_page_grows_the_volumes_and_brings_a_member_to_another_class(@TempDir Path folder)
       throws IOException {
     KubernetesRelease release = EXTENSION.release();
@@ -95,6 +97,7 @@ final class KubernetesStorageTest {
 
   @Test
   @Order(4)
+  @Tag("slow")
   void the_storage_is_changed_from_volumes_to_none() {
     DEEDS.whileClientsWrite(
         "from volumes to emptyDir",
@@ -106,6 +109,7 @@ final class KubernetesStorageTest {
 
   @Test
   @Order(5)
+  @Tag("slow")
   void without_volumes_a_pod_that_comes_back_empty_is_a_new_member() {
     EXTENSION.release().changeStorage("emptyDir");
     DEEDS.whileClientsWrite(
@@ -122,6 +126,7 @@ final class KubernetesStorageTest {
   /** The volumes of before are there, with what was true then. The last deed to this cluster. */
   @Test
   @Order(6)
+  @Tag("slow")
   void the_page_brings_the_members_back_to_their_volumes(@TempDir Path folder) throws IOException {
     KubernetesRelease release = EXTENSION.release();
     release.changeStorage("emptyDir");

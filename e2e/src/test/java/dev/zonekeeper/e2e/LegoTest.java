@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docs/clients/lego.md, with a certificate authority of our own in the place of the world's. */
+@Tag("slow")
 final class LegoTest {
   @RegisterExtension static final ClusterExtension EXTENSION = ClusterExtension.shared();
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.Section;
@@ -139,6 +140,7 @@ final class OutagesTest {
   }
 
   @Test
+  @Tag("slow")
   void taken_down_in_order_and_up_again() {
     LocalCluster cluster = EXTENSION.cluster();
     try (Writers writers = Writers.at(cluster)) {
@@ -195,6 +197,7 @@ final class OutagesTest {
   }
 
   @Test
+  @Tag("slow")
   void an_older_lease_put_back_and_its_holder_started_while_one_that_knows_better_is_up()
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();
@@ -231,6 +234,7 @@ final class OutagesTest {
   }
 
   @Test
+  @Tag("slow")
   void an_older_lease_put_back_and_its_holder_started_while_all_that_know_better_are_down()
       throws IOException {
     LocalCluster cluster = EXTENSION.cluster();

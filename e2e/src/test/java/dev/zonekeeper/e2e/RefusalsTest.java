@@ -27,11 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.xbill.DNS.Name;
 
 /** Changes that cannot be made, while the lead moves or named hangs. */
+@Tag("slow")
 final class RefusalsTest {
   private static final String SEED = "$TTL 60\n@ SOA a. b. 1 3600 600 604800 60\n@ NS a.\n";
 

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 
 /** The name servers of docs/clients/secondaries.md, which know nothing of Zonekeeper. */
+@Tag("slow")
 final class SecondariesPageTest {
   private static final String FOLLOWED = "example.org";
 

@@ -21,6 +21,7 @@ final class SlowZoneTest extends WithAZoneOfItsOwn {
   private static final String WITHOUT_END = "$GENERATE 1-2000000000 x A 192.0.2.1\n";
 
   @Test
+  @Tag("slow")
   void who_takes_over_does_not_wait_for_a_named_that_has_ended() throws Exception {
     cluster.zonekeeper("zone add", zone).expect(0);
     write("kept");

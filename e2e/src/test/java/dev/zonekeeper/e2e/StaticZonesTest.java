@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +110,7 @@ final class StaticZonesTest {
 
   /** BIND takes signatures for due a week before they expire. */
   @Test
+  @Tag("slow")
   void so_is_one_whose_signatures_expire_in_a_few_days() throws Exception {
     Program.assumeInstalled("dnssec-signzone");
     LocalCluster cluster = EXTENSION.cluster();
@@ -122,6 +124,7 @@ final class StaticZonesTest {
 
   /** named would go on with it, and give it another serial. */
   @Test
+  @Tag("slow")
   void one_that_was_copied_while_its_bind_was_signing_it_is_refused() throws Exception {
     Program.assumeInstalled("dnssec-signzone");
     run("dnssec-keygen -q -a ECDSAP256SHA256 " + zone);
@@ -134,6 +137,7 @@ final class StaticZonesTest {
   }
 
   @Test
+  @Tag("slow")
   void one_that_a_cluster_of_the_version_before_had_is_served_as_it_is() throws Exception {
     Program.assumeInstalled("dnssec-signzone");
     LocalCluster cluster = EXTENSION.cluster();

@@ -26,6 +26,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ final class TenantsTest {
    * All of these changes together are more than an agent's heap, and those of each zone are few.
    */
   @Test
+  @Tag("slow")
   void large_changes_in_many_zones_end_no_agent() {
     ClusterStatus before = cluster.status();
     UpdateKey key = UpdateKey.read(Path.of(before.keyFile()));

@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docs/clients/zone-as-code.md. */
+@Tag("slow")
 final class ZoneAsCodeTest {
   private static final String FROM_FILES = "example.org";
   private static final Duration SOON = Duration.ofSeconds(60);
