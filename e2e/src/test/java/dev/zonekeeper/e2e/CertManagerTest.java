@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("kubernetes")
 @Order(0)
+@Tag("slow")
 final class CertManagerTest {
   @RegisterExtension
   static final ClusterExtension EXTENSION = ClusterExtension.own("--secondaries", "1");

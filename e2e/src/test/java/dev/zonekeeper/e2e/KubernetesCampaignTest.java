@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short campaign against pods, by the command that users have. */
 @Tag("kubernetes")
-@Order(2)
+@Order(4)
 final class KubernetesCampaignTest {
   private static final Pattern LAST_LINE =
       Pattern.compile("anomalies: (\\d+), acknowledged: (\\d+), faults: (\\d+), changes: 0");

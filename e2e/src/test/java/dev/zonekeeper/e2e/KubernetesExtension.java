@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /** Gives tests the one Kubernetes, and the one release on it; what is left goes with the run. */
 final class KubernetesExtension implements BeforeAllCallback {
@@ -27,6 +28,16 @@ final class KubernetesExtension implements BeforeAllCallback {
   /** Kubernetes with the image, and whatever of the release is there. */
   KubernetesRelease cluster() {
     return holder.release;
+  }
+
+  /** The pods of a test that has failed would take the processors from all tests after it. */
+  TestWatcher deletingAfterFailure(String namespace) {
+    return new TestWatcher() {
+      @Override
+      public void testFailed(ExtensionContext context, Throwable cause) {
+        cluster().kubectl("delete", "namespace", namespace, "--wait=false").run();
+      }
+    };
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The Services by their addresses, and by name through the name server that every Kubernetes has.
  */
 @Tag("kubernetes")
-@Order(2)
+@Order(4)
 final class KubernetesNamesTest {
   @RegisterExtension static final KubernetesExtension EXTENSION = new KubernetesExtension();
 

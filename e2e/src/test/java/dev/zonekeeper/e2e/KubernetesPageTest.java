@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,6 +33,8 @@ final class KubernetesPageTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
   @RegisterExtension static final KubernetesExtension EXTENSION = new KubernetesExtension();
+
+  @RegisterExtension final TestWatcher leftovers = EXTENSION.deletingAfterFailure("page");
 
   @TempDir private Path folder;
 
