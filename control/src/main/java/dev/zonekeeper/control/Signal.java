@@ -3,10 +3,12 @@ package dev.zonekeeper.control;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The signals that {@code local kill} sends. */
 public enum Signal {
@@ -19,13 +21,13 @@ public enum Signal {
   /** Asks to end in order. */
   TERM;
 
-  private static final Duration TO_STOP = Duration.ofSeconds(1);
+  private static final Duration TO_STOP = Duration.ofSeconds(5);
 
   /**
    * Sends the signal; a process that is gone already is no error. With the shell's own {@code
    * kill}: a small system, such as a container's, has no program of that name. After STOP it
-   * returns when the process has stopped, within a second: its threads go on until one of them has
-   * had the processor to take the signal.
+   * returns when all threads of the process have stopped, within five seconds: each has to get the
+   * processor for that, and one that waits for a lock takes it first if it is free by then.
    */
   public void send(long pid) throws IOException {
     try {
@@ -46,8 +48,16 @@ public enum Signal {
 
   /** False also where that cannot be seen. */
   private static boolean goesOn(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+      return threads.anyMatch(Signal::goesOn);
+    } catch (IOException | UncheckedIOException gone) {
+      return false;
+    }
+  }
+
+  private static boolean goesOn(Path thread) {
     try {
-      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"), ISO_8859_1);
+      String stat = Files.readString(thread.resolve("stat"), ISO_8859_1);
       return "RSD".indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
     } catch (IOException gone) {
       return false;
