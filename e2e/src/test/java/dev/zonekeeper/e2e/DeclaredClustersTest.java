@@ -327,6 +327,8 @@ class DeclaredClustersTest {
             .collect(Collectors.joining("", "$TTL 60\n", "")));
 
     try {
+      operator.awaitReason("DNSZone", "refused", "Importing");
+      assertThat(operator.message("DNSZone", "refused")).isEqualTo("40000 records were read");
       await()
           .atMost(Duration.ofMinutes(2))
           .untilAsserted(() ->

@@ -97,15 +97,8 @@ class HandedOverZonesTest {
   @Test
   void to_one_whose_provider_comes_later() {
     Written zone = new Written("early", "early.test", "handing");
-    operator.applyIn(TENANT, zone("early-new", "early.test", "handing-later"));
-    operator.awaitReasonIn(TENANT, "DNSZone", "early-new", "ClusterNotFound");
-    operator.deleteIn(TENANT, "DNSZone", "early");
-    await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", "early").has("metadata"));
 
-    provider("handing-later", ALL);
-    zone.keyFor("early-new");
-
-    zone.checkIsWhole("early-new");
+    zone.renameBeforeThereIs("handing-later");
   }
 
   @Test
@@ -114,15 +107,8 @@ class HandedOverZonesTest {
     String wrong = "namespace: %s, clusterRef: dmeo, tenants: [%s]".formatted(PLATFORM, ALL);
     operator.applyIn(null, manifest("ClusterBind9Provider", "handing-typo", wrong));
     operator.awaitReasonIn(null, "ClusterBind9Provider", "handing-typo", "ClusterNotFound");
-    operator.applyIn(TENANT, zone("typo-new", "typo.test", "handing-typo"));
-    operator.awaitReasonIn(TENANT, "DNSZone", "typo-new", "ClusterNotFound");
-    operator.deleteIn(TENANT, "DNSZone", "typo");
-    await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", "typo").has("metadata"));
 
-    provider("handing-typo", ALL);
-    zone.keyFor("typo-new");
-
-    zone.checkIsWhole("typo-new");
+    zone.renameBeforeThereIs("handing-typo");
   }
 
   @Test
@@ -232,6 +218,18 @@ class HandedOverZonesTest {
             assertThat(add("meanwhile")).contains(DONE);
             return !operator.getIn(TENANT, "DNSZone", name).has("metadata");
           });
+      checkIsWhole(next);
+    }
+
+    /** The provider leads to the cluster only when the old resource has gone. */
+    void renameBeforeThereIs(String provider) {
+      String next = name + "-new";
+      operator.applyIn(TENANT, zone(next, zone, provider));
+      operator.awaitReasonIn(TENANT, "DNSZone", next, "ClusterNotFound");
+      operator.deleteIn(TENANT, "DNSZone", name);
+      await().atMost(SOON).until(() -> !operator.getIn(TENANT, "DNSZone", name).has("metadata"));
+      provider(provider, ALL);
+      keyFor(next);
       checkIsWhole(next);
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -25,6 +26,8 @@ final class OperatorPageTest {
 
   @RegisterExtension static final KubernetesExtension EXTENSION = new KubernetesExtension();
 
+  @RegisterExtension final TestWatcher leftovers = EXTENSION.deletingAfterFailure("resources");
+
   @TempDir private Path folder;
 
   @Test
@@ -37,6 +40,7 @@ final class OperatorPageTest {
         programsTakeTheirSettings(shell);
         secondariesElsewhereFollow(shell);
         twoPrimariesAreReplacedWithTwoInSync(shell);
+        theServiceForUpdatesComesBack(shell);
       }
       String own =
           block.contains("IMAGE=") ? "NAMESPACE=resources IMAGE=zonekeeper TAG=test\n" : "";
@@ -147,6 +151,20 @@ final class OperatorPageTest {
           .atMost(SOON)
           .until(() -> !shell.run("dig +short @$RO " + question, "").expect(0).out().isBlank());
     }
+  }
+
+  /** Before the operator would look at a cluster that is ready anyway, after 30 s. */
+  private static void theServiceForUpdatesComesBack(PageShell shell) {
+    shell
+        .run(
+            """
+            kubectl -n $NAMESPACE delete service demo-rw --wait=false
+            kubectl -n $NAMESPACE wait --for=create --timeout=20s service/demo-rw
+            RW=$(kubectl -n $NAMESPACE get service demo-rw -o jsonpath='{.spec.clusterIP}')
+            timeout 60 sh -c "until dig +short +tries=1 @$RW far.example.com TXT | grep works; do :; done"
+            """,
+            "")
+        .expect(0);
   }
 
   /** As in docs/operator/clusters.md. */

@@ -17,6 +17,7 @@ import dev.zonekeeper.operator.resource.DnsZone;
 import dev.zonekeeper.operator.resource.UpdateKey;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -82,6 +83,7 @@ final class ClusterReconciler implements Reconciler<Bind9Cluster> {
         new ArrayList<>(resources.keep(context, this::tellOthers));
     sources.add(Labelled.objects(StatefulSet.class, CLUSTER, settings.watched(), context));
     sources.add(Labelled.objects(Pod.class, CLUSTER, settings.watched(), context));
+    sources.add(Labelled.objects(Service.class, CLUSTER, settings.watched(), context));
     return sources;
   }
 

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Master;
@@ -93,9 +94,11 @@ final class ZoneImport {
   /**
    * Brings it all. What the zone has already stays, but for its SOA record and its name servers.
    *
+   * @param read is told how many records there are, before the first is sent
    * @throws NotReady what it is to come from is not there, or cannot be read
    */
-  Optional<Missing> bring(DnsZone zone, Name name, NameServer to) throws NotReady, ServerFailure {
+  Optional<Missing> bring(DnsZone zone, Name name, NameServer to, IntConsumer read)
+      throws NotReady, ServerFailure {
     DnsZoneSpec.Import from = zone.getSpec().importFrom();
     String namespace = zone.getMetadata().getNamespace();
     SOARecord _ = to.soa(name); // nothing is read for a zone that is not served yet
@@ -109,6 +112,7 @@ final class ZoneImport {
           } else {
             read(namespace, from.configMap(), name, records);
           }
+          read.accept(records.size());
           return send(records, name, to);
         });
   }

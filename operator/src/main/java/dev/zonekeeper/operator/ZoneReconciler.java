@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.xbill.DNS.Name;
@@ -316,7 +317,9 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
       events.tell(zone, true, "NotImported", why);
       return false;
     }
-    Optional<Missing> missing = imports.bring(zone, name, target.server());
+    IntConsumer say =
+        count -> note(zone, context, notReady(zone, "Importing", count + " records were read"));
+    Optional<Missing> missing = imports.bring(zone, name, target.server(), say);
     note(zone, context, at(zone, target, true, kept(zone)));
     if (missing.isEmpty()) {
       events.tell(zone, false, "Imported", "all that importFrom names is in the zone");
@@ -477,22 +480,23 @@ final class ZoneReconciler implements Reconciler<DnsZone>, Cleaner<DnsZone> {
   private UpdateControl<DnsZone> notReady(
       DnsZone zone, String reason, String message, Duration pause) {
     tellRecords(zone, message);
+    return statuses.next(zone, notReady(zone, reason, message)).rescheduleAfter(pause);
+  }
+
+  private DnsZoneStatus notReady(DnsZone zone, String reason, String message) {
     DnsZoneStatus before = status(zone);
     ZoneContent content = contents.get(zone.getMetadata().getUid());
-    DnsZoneStatus next =
-        new DnsZoneStatus(
-            List.of(
-                Conditions.next(before, Conditions.READY, false, reason, message, clock.instant())),
-            zone.getMetadata().getGeneration(),
-            before.cluster(),
-            before.serial(),
-            before.recordsCount(),
-            before.imported(),
-            content == null ? before.declared() : content.kept().setsInWords(),
-            content == null ? before.digests() : content.kept().digestsInWords(),
-            before.server(),
-            before.zoneId());
-    return statuses.next(zone, next).rescheduleAfter(pause);
+    return new DnsZoneStatus(
+        List.of(Conditions.next(before, Conditions.READY, false, reason, message, clock.instant())),
+        zone.getMetadata().getGeneration(),
+        before.cluster(),
+        before.serial(),
+        before.recordsCount(),
+        before.imported(),
+        content == null ? before.declared() : content.kept().setsInWords(),
+        content == null ? before.digests() : content.kept().digestsInWords(),
+        before.server(),
+        before.zoneId());
   }
 
   /** Those that are in the zone stay there, whether its server answers now or not. */
