@@ -362,6 +362,10 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <argLine>${test.jvm}</argLine>
+          <systemPropertyVariables>
+            <!-- They take half a minute to set up, and only a run with JAZZER_FUZZ needs them. -->
+            <jazzer.hooks>false</jazzer.hooks>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

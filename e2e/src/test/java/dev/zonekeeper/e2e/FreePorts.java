@@ -15,8 +15,8 @@ final class FreePorts {
   /** Which of the processes that run tests at the same time this is, from 1. */
   private static final int FORK = Integer.parseInt(System.getProperty("test.fork", "1"));
 
-  /** They must not look for ports at the same places; nor must a second Maven beside them. */
-  private static final int LOWEST = Integer.getInteger("test.ports", 25_000) + 2_000 * (FORK - 1);
+  /** They must not look for ports at the same places. */
+  private static final int LOWEST = 25_000 + 2_000 * (FORK - 1);
 
   private static final int HIGHEST = LOWEST + 899;
 
